@@ -1,0 +1,219 @@
+//! Counts work and depth in MicroPython's own functions, unwinds them, and makes their results the same in every host.
+//!
+//! One unit of fuel is a turn of a loop, an entry of a counted function, or 64 bytes copied or filled.
+
+use crate::Done;
+use crate::code::{add, callees, function, instructions, sequences, when, zero};
+use crate::control::{Control, Reason};
+use crate::imports::Replaced;
+use std::collections::{BTreeMap, BTreeSet};
+use walrus::ValType::{F32, F64, I32};
+use walrus::ir::{
+    BinaryOp as B, Binop, Block, Br, BrIf, Instr, InstrSeqId, LoadKind, MemArg, StoreKind,
+    UnaryOp as U, Unop,
+};
+use walrus::{FunctionId, GlobalId, InstrSeqBuilder, Module};
+
+type Functions = BTreeSet<FunctionId>;
+
+struct Meter<'a> {
+    control: &'a Control,
+    /// These catch exceptions, so a stop cannot raise one in their own frame.
+    catching: Functions,
+    /// Every chain of calls that comes back to itself passes one of these.
+    counted: Functions,
+    /// After a call of one of these, an exception may be under way.
+    throwing: Functions,
+    /// Takes fuel for a number of bytes, and leaves that number on the stack.
+    bulk: FunctionId,
+    /// Give every NaN the same bits.
+    nan_64: FunctionId,
+    nan_32: FunctionId,
+}
+
+/// The blocks round a function's body. A branch to `unwind` returns zero.
+#[derive(Copy, Clone)]
+struct Exits {
+    entry: InstrSeqId,
+    out: InstrSeqId,
+    unwind: InstrSeqId,
+}
+
+pub fn instrument(
+    module: &mut Module,
+    originals: &[FunctionId],
+    control: &Control,
+    replaced: &Replaced,
+) -> Done<()> {
+    // The second thing that this function makes is a dict.
+    let new_dict = callees(module, module.exports.get_func("proxy_c_init")?)[1];
+    let meter = Meter::new(module, originals, control, replaced);
+    for id in originals {
+        meter.rewrite(module, *id);
+    }
+    keep_order(module, new_dict)
+}
+
+/// Sets `is_ordered` in every new dict, so that it keeps the order of insertion as in CPython.
+fn keep_order(module: &mut Module, new_dict: FunctionId) -> Done<()> {
+    const IS_ORDERED: i32 = 4;
+    let (memory, dict) = (module.get_memory_id()?, module.locals.add(I32));
+    let flags = MemArg {
+        align: 4,
+        offset: 4,
+    };
+    let function = module.funcs.get_mut(new_dict).kind.unwrap_local_mut();
+    let mut code = function.builder_mut().func_body();
+    code.local_tee(dict).local_get(dict);
+    code.load(memory, LoadKind::I32 { atomic: false }, flags);
+    code.i32_const(IS_ORDERED).binop(B::I32Or);
+    code.store(memory, StoreKind::I32 { atomic: false }, flags);
+    code.local_get(dict);
+    Ok(())
+}
+
+fn recurses(calls: &BTreeMap<FunctionId, Vec<FunctionId>>, id: FunctionId) -> bool {
+    let (mut seen, mut next) = (Functions::new(), calls[&id].clone());
+    while let Some(callee) = next.pop() {
+        if seen.insert(callee) {
+            next.extend(calls.get(&callee).into_iter().flatten());
+        }
+    }
+    seen.contains(&id)
+}
+
+impl<'a> Meter<'a> {
+    fn new(
+        module: &mut Module,
+        originals: &[FunctionId],
+        control: &'a Control,
+        replaced: &Replaced,
+    ) -> Self {
+        let calls = originals.iter().map(|id| (*id, callees(module, *id)));
+        let calls: BTreeMap<_, _> = calls.collect();
+        let calls_any = |id: &FunctionId, of: &Functions| calls[id].iter().any(|it| of.contains(it));
+        let has = |id: &FunctionId, is: fn(&Instr) -> bool| instructions(module, *id).any(is);
+        let those = |is: &dyn Fn(&FunctionId) -> bool| -> Functions {
+            originals.iter().copied().filter(is).collect()
+        };
+        let catching = those(&|id| calls_any(id, &replaced.catching));
+        let counted = those(&|id| {
+            catching.contains(id) || has(id, Instr::is_call_indirect) || recurses(&calls, *id)
+        });
+        let mut throwing = those(&|id| counted.contains(id) || has(id, Instr::is_loop));
+        throwing.extend(&replaced.throwing);
+        loop {
+            let more = those(&|id| !throwing.contains(id) && calls_any(id, &throwing));
+            if more.is_empty() {
+                break;
+            }
+            throwing.extend(more);
+        }
+        let bulk = function(module, &[I32], &[I32], |code, params| {
+            code.global_get(control.fuel).local_get(params[0]);
+            code.i32_const(6).binop(B::I32ShrU).binop(B::I32Sub);
+            code.global_set(control.fuel).local_get(params[0]);
+        });
+        let nan_64 = function(module, &[F64], &[F64], |code, params| {
+            code.local_get(params[0]).f64_const(f64::from_bits(0x7ff8 << 48));
+            code.local_get(params[0]).local_get(params[0]);
+            code.binop(B::F64Eq).select(None);
+        });
+        let nan_32 = function(module, &[F32], &[F32], |code, params| {
+            code.local_get(params[0]).f32_const(f32::from_bits(0x7fc0 << 16));
+            code.local_get(params[0]).local_get(params[0]);
+            code.binop(B::F32Eq).select(None);
+        });
+        Self {
+            control,
+            catching,
+            counted,
+            throwing,
+            bulk,
+            nan_64,
+            nan_32,
+        }
+    }
+
+    fn rewrite(&self, module: &mut Module, id: FunctionId) {
+        let signature = module.types.get(module.funcs.get(id).ty());
+        let result = signature.results().first().copied();
+        let function = module.funcs.get_mut(id).kind.unwrap_local_mut();
+        let (all, entry) = (sequences(function), function.entry_block());
+        let builder = function.builder_mut();
+        let out = builder.dangling_instr_seq(result).id();
+        let unwind = builder.dangling_instr_seq(None).id();
+        let (control, is_counted) = (self.control, self.counted.contains(&id));
+        let count = |code: &mut InstrSeqBuilder, left: GlobalId, reason: Reason| {
+            add(code, left, -1);
+            code.global_get(left).i32_const(0).binop(B::I32LtS);
+            when(code, |code| {
+                code.i32_const(reason as i32);
+                code.i32_const(i32::from(!self.catching.contains(&id)));
+                code.call(control.stop).global_get(control.thrown).br_if(unwind);
+            });
+        };
+        for (sequence, is_loop) in all {
+            let old = std::mem::take(builder.instr_seq(sequence).instrs_mut());
+            let code = &mut builder.instr_seq(if sequence == entry { unwind } else { sequence });
+            let is_entered = sequence == entry && is_counted;
+            if is_entered {
+                count(code, control.depth, Reason::Depth);
+            }
+            if is_entered || is_loop {
+                count(code, control.fuel, Reason::Fuel);
+            }
+            for (instr, _) in old {
+                self.copy(code, instr, Exits { entry, out, unwind });
+            }
+        }
+        builder.instr_seq(unwind).br(out);
+        zero(builder.instr_seq(out).instr(Block { seq: unwind }), result);
+        let code = &mut builder.instr_seq(entry);
+        code.instr(Block { seq: out });
+        if is_counted {
+            add(code, control.depth, 1);
+        }
+    }
+
+    /// Writes an instruction with what has to come before and after it.
+    fn copy(&self, code: &mut InstrSeqBuilder, mut instr: Instr, exits: Exits) {
+        let leave = |target: &mut InstrSeqId| {
+            if *target == exits.entry {
+                *target = exits.out;
+            }
+        };
+        match &mut instr {
+            Instr::Return(_) => instr = Br { block: exits.out }.into(),
+            Instr::Br(Br { block }) | Instr::BrIf(BrIf { block }) => leave(block),
+            Instr::BrTable(table) => {
+                table.blocks.iter_mut().for_each(leave);
+                leave(&mut table.default);
+            }
+            Instr::MemoryCopy(_) | Instr::MemoryFill(_) => _ = code.call(self.bulk),
+            _ => {}
+        }
+        code.instr(instr.clone());
+        match instr {
+            Instr::Call(call) if !self.throwing.contains(&call.func) => code,
+            Instr::Call(_) | Instr::CallIndirect(_) => {
+                code.global_get(self.control.thrown).br_if(exits.unwind)
+            }
+            Instr::Binop(Binop { op }) => match op {
+                B::F64Add | B::F64Sub | B::F64Mul | B::F64Div => code.call(self.nan_64),
+                B::F32Add | B::F32Sub | B::F32Mul | B::F32Div => code.call(self.nan_32),
+                B::F64Min | B::F64Max => code.call(self.nan_64),
+                B::F32Min | B::F32Max => code.call(self.nan_32),
+                _ => code,
+            },
+            Instr::Unop(Unop { op }) => match op {
+                U::F64Sqrt | U::F64Ceil | U::F64Floor | U::F64Trunc => code.call(self.nan_64),
+                U::F32Sqrt | U::F32Ceil | U::F32Floor | U::F32Trunc => code.call(self.nan_32),
+                U::F64Nearest | U::F64PromoteF32 => code.call(self.nan_64),
+                U::F32Nearest | U::F32DemoteF64 => code.call(self.nan_32),
+                _ => code,
+            },
+            _ => code,
+        };
+    }
+}
