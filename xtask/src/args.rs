@@ -13,10 +13,13 @@ Tasks:
                               address, search engines get a sitemap and chats a picture
   package [--public-url URL]  build, then make target/release-files/: the site as a ZIP, and an
                               executable `netsplit` that carries it
+  workshop                    make the Python interpreter, which `netsplit check` and `cargo test`
+                              read in target/workshop/; the other tasks do so themselves
   test                        run every kind of check briefly, and say what was left out
         [--all]               every check in full; lints and download budgets fail it too
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
+  sweep                       run the long sweeps of the workshop's assignments
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation from dist/
   new-lesson NAME             write a small whole lesson to start from, and list it
@@ -51,6 +54,10 @@ pub enum Task {
         /// As for `Build`.
         public_url: Option<String>,
     },
+    /// Make the interpreter and the workshop's files for the site.
+    Workshop,
+    /// Run the long sweeps of the assignments.
+    Sweep,
     /// Run the benchmarks of the browser.
     Bench,
     /// Record the README's animation.
@@ -107,6 +114,8 @@ pub fn parse(words: &[String]) -> Result<Task, String> {
     };
     match task.as_str() {
         "setup" => plain(Task::Setup),
+        "workshop" => plain(Task::Workshop),
+        "sweep" => plain(Task::Sweep),
         "bench" => plain(Task::Bench),
         "picture" => plain(Task::Picture),
         "trunk-hook" => plain(Task::TrunkHook),
@@ -301,6 +310,8 @@ mod tests {
             ("picture", Task::Picture),
             ("package", Task::Package { public_url: None }),
             ("bench", Task::Bench),
+            ("workshop", Task::Workshop),
+            ("sweep", Task::Sweep),
         ];
         for (line, task) in tasks {
             assert_eq!(parse_line(line), Ok(task), "{line:?}");

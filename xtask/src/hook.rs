@@ -1,4 +1,4 @@
-//! `trunk-hook`: the page's wasm in one piece, and the lessons' texts, for the site that trunk has staged.
+//! `trunk-hook`: the page's wasm in one piece, the lessons' texts and the workshop, for the site that trunk has staged.
 //!
 //! Trunk's own pipeline for Rust runs wasm-bindgen on every change of any file, which takes seconds, and does not know
 //! the project's tools. So `index.html` skips it, and this binds the wasm only when cargo has made a new one.
@@ -12,6 +12,7 @@ use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need};
 use crate::site;
 use crate::tree::Tree;
+use crate::workshop;
 
 /// Completes the staged site.
 pub fn complete(tree: &Tree) -> Result<(), String> {
@@ -22,10 +23,9 @@ pub fn complete(tree: &Tree) -> Result<(), String> {
     // First, since a mistake in the prose shows in a moment.
     site::press(tree, &staged)?;
     let (folder, stem) = bound(tree, is_release)?;
-    for file in site::files_below(&folder, "")? {
-        let (from, to) = (folder.join(&file), staged.join(&file));
-        let linked = fs::hard_link(&from, &to).or_else(|_| fs::copy(&from, &to).map(drop));
-        linked.map_err(|error| told(&to, &error))?;
+    site::link_all(&folder, &staged)?;
+    if let Err(problem) = workshop::put_if_quick(tree, &staged) {
+        workshop::warn(&problem);
     }
     let index = staged.join("index.html");
     let html = fs::read_to_string(&index).map_err(|error| told(&index, &error))?;

@@ -28,6 +28,7 @@ mod styles;
 mod test;
 mod tree;
 mod wasm;
+mod workshop;
 
 use std::process::ExitCode;
 
@@ -64,6 +65,8 @@ fn carry_out(task: &Task) -> ExitCode {
             bundle::build(&tree, public_url.as_deref())?;
             package::package(&tree)
         }
+        Task::Workshop => setup::ready(&tree, &[setup::Need::Workshop]),
+        Task::Sweep => workshop::sweep(&tree),
         Task::Bench => test::bench(&tree),
         Task::Picture => bundle::picture(&tree),
         Task::TrunkHook => hook::complete(&tree),

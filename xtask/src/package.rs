@@ -32,6 +32,7 @@ pub fn package(tree: &Tree) -> Result<(), String> {
     );
     let mut cargo = tree.command("cargo");
     cargo.args(["rustc", "--release", "--package", "netsplit"]);
+    cargo.args(["--features", "wasmtime"]);
     cargo.args(["--bin", "netsplit", "--", "--cfg", "carries_site"]);
     // Cargo watches included files, so a new ZIP leads to a new executable.
     run::stream(cargo.env("NETSPLIT_SITE_ZIP", &zip))?;

@@ -12,6 +12,7 @@ use std::time::{Duration, SystemTime};
 use crate::run;
 use crate::setup;
 use crate::tree::Tree;
+use crate::workshop;
 
 /// Not `dist/`, so that serving a debug build never overwrites the deployable output of `build`.
 const DIST: &str = "target/xtask/served";
@@ -24,6 +25,9 @@ pub fn serve(tree: &Tree, port: u16, release: bool) -> Result<(), String> {
     // Looked at first: set-up and the first build take minutes, and would be for nothing.
     is_free(port)?;
     setup::ready(tree, setup::TO_SERVE)?;
+    if let Err(problem) = workshop::ready(tree) {
+        workshop::warn(&problem);
+    }
 
     run::announce(
         "The site",

@@ -9,7 +9,7 @@ pub mod browser;
 pub mod catalog;
 mod download;
 mod lints;
-mod npm;
+pub mod npm;
 pub mod toolchain;
 mod tools;
 mod wasm_std;
@@ -18,9 +18,10 @@ use std::process::Command;
 
 use crate::run;
 use crate::tree::Tree;
+use crate::workshop;
 
 use browser::{CHROME, DRIVER, FIREFOX};
-use catalog::{BINARYEN, SPLITTER, TRUNK, WASM_BINDGEN};
+use catalog::{BINARYEN, NODE, SPLITTER, TRUNK, WASM_BINDGEN};
 pub use lints::rustfmt;
 
 /// Something that a task needs on the machine. Later ones are installed with the help of earlier ones.
@@ -48,6 +49,8 @@ pub enum Need {
     Splitter,
     /// wasm-opt as a native program, if it can be had.
     Binaryen,
+    /// The interpreter of students' Python, and the workshop's files for the site.
+    Workshop,
 }
 
 /// For the optimised site. The browser captures the initial view of each page.
@@ -58,9 +61,10 @@ pub const TO_BUILD: &[Need] = &[
     Need::Bindgen,
     Need::Splitter,
     Need::Binaryen,
+    Need::Workshop,
 ];
 
-/// For the site during development: without wasm-opt, and so without Node.
+/// For the site during development: its lessons need neither wasm-opt nor Node.
 pub const TO_SERVE: &[Need] = &[Need::Wasm, Need::Trunk, Need::Bindgen];
 
 /// Installs any missing `needs`.
@@ -94,10 +98,19 @@ pub fn ready(tree: &Tree, needs: &[Need]) -> Result<(), String> {
                     run::say("The slower binaryen of npm stands in.");
                 }
             }
+            Need::Workshop => {
+                workshop::ready(tree)?;
+                run::say("The workshop is there.");
+            }
         }
     }
     run::say("All that is needed is there.");
     Ok(())
+}
+
+/// Whether a Node that will do is installed.
+pub fn has_node(tree: &Tree) -> bool {
+    tools::is_there(tree, &NODE)
 }
 
 /// The native wasm-opt, or else that of npm.

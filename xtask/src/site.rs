@@ -14,6 +14,7 @@ use crate::plan;
 use crate::run;
 use crate::styles;
 use crate::tree::Tree;
+use crate::workshop;
 
 /// The lesson shown on the home page; matches `FIRST` in `src/ui/home.rs`.
 const HOME: &str = "retry";
@@ -29,6 +30,7 @@ pub fn build(tree: &Tree, dist: &Path, public_url: Option<&str>) -> Result<Page,
     let page = chunks::build(tree, dist)?;
     // The press writes a style sheet too.
     press(tree, dist)?;
+    workshop::put(tree, dist)?;
     let html = index(&tree.read("index.html")?, ROOT, &page, |source| {
         placed(tree, dist, source)
     })?;
@@ -155,6 +157,17 @@ pub fn slim(script: &str) -> String {
     let lines = script.lines().map(str::trim_start);
     let code = lines.filter(|line| !line.starts_with("//"));
     code.map(|line| format!("{line}\n")).collect()
+}
+
+/// Gives one folder all the files of another: as links where that is possible, since it takes no time.
+pub fn link_all(from: &Path, to: &Path) -> Result<(), String> {
+    for file in files_below(from, "")? {
+        let (from, to) = (from.join(&file), to.join(&file));
+        let linked = fs::create_dir_all(to.parent().unwrap_or(&to))
+            .and_then(|()| fs::hard_link(&from, &to).or_else(|_| fs::copy(&from, &to).map(drop)));
+        linked.map_err(|error| told(&to, &error))?;
+    }
+    Ok(())
 }
 
 /// The paths of the files in a folder and below, in order, relative to it.

@@ -20,7 +20,7 @@ pub fn ready(tree: &Tree) -> Result<(), String> {
     }
     run::announce(
         "The packages of package-lock.json",
-        "they shrink the site, lint it and test it (seconds)",
+        "they make the workshop, and shrink, lint and test the site (seconds)",
     );
     run::stream(tree.command("npm").args(["ci", "--no-audit", "--no-fund"]))?;
     fs::write(tree.path(STAMP), lock).map_err(|error| format!("cannot write {STAMP}: {error}"))

@@ -59,7 +59,7 @@ const STAGES: [Stage; 10] = {
         Stage {
             name: "tests",
             lane: Lane::Front,
-            needs: always(&[]),
+            needs: always(&[Workshop]),
             run: native::tests,
         },
         Stage {
@@ -95,15 +95,15 @@ const STAGES: [Stage; 10] = {
         Stage {
             name: "a new lesson",
             lane: Lane::Beside(0),
-            needs: (&[Wasm, Lints, Npm, Chrome, Trunk, Bindgen], None),
+            needs: (&[Wasm, Lints, Npm, Chrome, Trunk, Bindgen, Workshop], None),
             run: scratch::check,
         },
         Stage {
             name: "end to end",
             lane: Lane::Front,
             needs: (
-                &[Npm, Chrome, Shell, Firefox],
-                Some(&[Wasm, Npm, Chrome, Trunk, Bindgen]),
+                &[Npm, Chrome, Shell, Firefox, Workshop],
+                Some(&[Wasm, Npm, Chrome, Trunk, Bindgen, Workshop]),
             ),
             run: browser::end_to_end,
         },
@@ -249,7 +249,7 @@ mod tests {
         assert!(
             needs_of(&stages, Depth::Strict)
                 .iter()
-                .all(|need| *need == Need::Lints)
+                .all(|need| [Need::Lints, Need::Workshop].contains(need))
         );
     }
 

@@ -11,6 +11,7 @@ use crate::chunks::told;
 use crate::lesson::{self, LESSONS, MANIFEST};
 use crate::run;
 use crate::tree::Tree;
+use crate::workshop;
 
 /// The lesson that is added.
 const NAME: &str = "scratch-lesson";
@@ -81,6 +82,7 @@ fn copied(tree: &Tree) -> Result<Tree, String> {
     fs::write(&manifest, text + QUICKLY).map_err(|error| told(&manifest, &error))?;
     let copy = tree.copy(top, tree.path(TARGET));
     thin_out(&copy)?;
+    workshop::share(tree, &copy)?;
     run::stream(
         copy.command("cargo")
             .args(["update", "--workspace", "--quiet"]),
