@@ -10,6 +10,7 @@ pub mod catalog;
 mod download;
 mod lints;
 pub mod npm;
+pub mod python;
 pub mod toolchain;
 mod tools;
 mod wasm_std;
@@ -33,6 +34,8 @@ pub enum Need {
     Lints,
     /// Node, and the npm packages of this checkout.
     Npm,
+    /// ruff and mypy.
+    PythonLints,
     /// Chromium or Chrome.
     Chrome,
     /// Its headless shell, where the system has one.
@@ -78,6 +81,7 @@ pub fn ready(tree: &Tree, needs: &[Need]) -> Result<(), String> {
             Need::Wasm => toolchain::ready(tree)?,
             Need::Lints => lints::ready(tree)?,
             Need::Npm => npm::ready(tree)?,
+            Need::PythonLints => python::ready(tree)?,
             Need::Chrome => {
                 browser::ready(tree, &CHROME)?;
                 browser::chinese_font(tree)?;

@@ -63,7 +63,12 @@ impl Tree {
 
     /// The folder that a tool is installed to.
     pub fn folder_of(&self, tool: &Tool) -> PathBuf {
-        self.tools.join(format!("{}-{}", tool.name, tool.version))
+        self.among_tools(&format!("{}-{}", tool.name, tool.version))
+    }
+
+    /// A path given relative to the folder of all tools.
+    pub fn among_tools(&self, relative: &str) -> PathBuf {
+        self.tools.join(relative)
     }
 
     /// The text of a file in the checkout, with the line ends of Unix.

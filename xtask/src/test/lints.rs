@@ -4,6 +4,7 @@ use super::Depth;
 use super::report::Outcome;
 use crate::run;
 use crate::setup::{self, toolchain::TARGET};
+use crate::site;
 use crate::tree::Tree;
 
 pub fn format(tree: &Tree, _: Depth) -> Outcome {
@@ -43,6 +44,25 @@ pub fn javascript(tree: &Tree, _: Depth) -> Outcome {
     run::stream(tree.command("npm").args(["run", "--silent", "lint"])).into()
 }
 
+/// ruff for all Python, and mypy for its sources. Their versions are pinned, so what they find always fails.
+pub fn python(tree: &Tree, _: Depth) -> Outcome {
+    let lint = || {
+        let module = |name| setup::python::module(tree, name);
+        run::stream(module("ruff")?.args(["check", "crates"]))?;
+        run::stream(module("ruff")?.args(["format", "--check", "crates"]))?;
+        let files = site::files_below(&tree.path("crates"), "crates/")?;
+        let mut mypy = module("mypy")?;
+        mypy.args(["--strict", "--cache-dir", "target/xtask/mypy"]);
+        run::stream(mypy.args(files.iter().filter(|file| is_python_source(file))))
+    };
+    lint().into()
+}
+
+/// Solutions are tests, and written as students write: without types.
+fn is_python_source(file: &str) -> bool {
+    (file.ends_with(".py") || file.ends_with(".pyi")) && !file.contains("/tests/")
+}
+
 pub fn clippy(tree: &Tree, depth: Depth, targets: &[&str]) -> Outcome {
     let mut cargo = tree.command("cargo");
     cargo.arg("clippy");
@@ -65,6 +85,17 @@ fn counts_warnings(line: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn types_are_checked_in_sources_alone() {
+        let files = [
+            "crates/python/netsplit.pyi",
+            "crates/workshop/starters/exactly-once.py",
+            "crates/workshop/tests/solutions/raft/reference.py",
+            "crates/python/src/lib.rs",
+        ];
+        assert_eq!(files.map(is_python_source), [true, true, false, false]);
+    }
 
     #[test]
     fn only_warnings_about_the_code_count() {

@@ -47,7 +47,7 @@ const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Ne
 const FAST: [&str; 3] = ["format", "tests", "lints"];
 
 /// Every stage. Those that play the page in real time come last, when nothing compiles any more.
-const STAGES: [Stage; 10] = {
+const STAGES: [Stage; 11] = {
     use Need::*;
     [
         Stage {
@@ -85,6 +85,12 @@ const STAGES: [Stage; 10] = {
             lane: Lane::Beside(0),
             needs: always(&[Npm]),
             run: lints::javascript,
+        },
+        Stage {
+            name: "lints for Python",
+            lane: Lane::Beside(0),
+            needs: always(&[PythonLints]),
+            run: lints::python,
         },
         Stage {
             name: "build",
