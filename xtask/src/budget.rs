@@ -7,6 +7,7 @@ use crate::links::path;
 use crate::pages::{OEMBED, PICTURES};
 use crate::plan;
 use crate::site::OFFLINE;
+use crate::workshop;
 
 /// The built site: the path of each file, and its text if it can name other files.
 pub type Site = BTreeMap<String, Option<String>>;
@@ -20,6 +21,8 @@ pub enum Budget {
     Further,
     /// The lab, and its part for a lesson, after that lesson.
     Lab,
+    /// The workshop's chunk, the interpreter and the editor.
+    Workshop,
 }
 
 impl Budget {
@@ -29,6 +32,7 @@ impl Budget {
             Self::First => 360 * 1024,
             Self::Further => 100 * 1024,
             Self::Lab => 250 * 1024,
+            Self::Workshop => 450 * 1000,
         }
     }
 
@@ -38,6 +42,7 @@ impl Budget {
             Self::First => "first load of",
             Self::Further => "going on to",
             Self::Lab => "the lab of",
+            Self::Workshop => "opening the",
         }
     }
 }
@@ -71,11 +76,22 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
     ]
 }
 
+/// The files that only the workshop loads.
+pub fn of_workshop(site: &Site, page: &Page) -> (Budget, BTreeSet<String>) {
+    let is_code = |path: &&str| path.ends_with(".js") || path.ends_with(".wasm");
+    let paths = site.keys().map(String::as_str);
+    let own = paths
+        .filter(|path| path.starts_with(workshop::FOLDER))
+        .filter(is_code);
+    let files = own.chain(page.file(plan::WORKSHOP)).map(str::to_owned);
+    (Budget::Workshop, files.collect())
+}
+
 /// The files loaded on a first visit to a lesson: its page and text in whichever language is larger, the files
 /// referenced by the page and its styles, the script and the wasm, and the lesson's chunk with its dependencies.
 ///
 /// The page and the script reference every chunk, but only some are loaded. The service worker is excluded because it
-/// starts after everything has loaded. So are the pictures, which are not meant for visitors.
+/// starts after everything has loaded. So are the pictures, which are not meant for visitors, and the workshop's files.
 fn first_visit(site: &Site, page: &Page, lesson: &str) -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
     let chunks = plan::needs(&page.chunks, lesson)
@@ -91,7 +107,7 @@ fn first_visit(site: &Site, page: &Page, lesson: &str) -> BTreeSet<String> {
             continue;
         };
         if path != OFFLINE
-            && ![PICTURES, OEMBED]
+            && ![PICTURES, OEMBED, workshop::FOLDER]
                 .iter()
                 .any(|folder| path.starts_with(folder))
             && reached.insert(path.clone())
@@ -185,7 +201,15 @@ mod tests {
 
     #[test]
     fn each_visit_has_its_files_and_no_others() {
-        let names = ["lab", "raft", "raft_lab", "retry", "retry_lab", "shared"];
+        let names = [
+            "lab",
+            "raft",
+            "raft_lab",
+            "retry",
+            "retry_lab",
+            "shared",
+            "workshop",
+        ];
         let page = Page {
             stem: "page-1".into(),
             files: names
@@ -203,7 +227,7 @@ mod tests {
             ("oembed/raft.zh-CN.json".into(), None),
             (
                 "page-1.js".into(),
-                Some("page-1_bg.wasm raft.wasm lab.wasm"),
+                Some("page-1_bg.wasm raft.wasm lab.wasm workshop/start.js"),
             ),
             ("page-1_bg.wasm".into(), None),
             (
@@ -215,6 +239,9 @@ mod tests {
                 "offline.js".into(),
                 Some("text/raft.en.txt text/retry.zh-CN.txt"),
             ),
+            ("workshop/start.js".into(), Some("python-1.wasm")),
+            ("workshop/python-1.wasm".into(), None),
+            ("workshop/LICENSES.txt".into(), None),
             ("text/raft.en.txt".into(), None),
             ("text/raft.zh-CN.txt".into(), None),
             ("text/retry.zh-CN.txt".into(), None),
@@ -235,11 +262,22 @@ mod tests {
         assert_eq!(Vec::from_iter(first), expected);
         assert_eq!(Vec::from_iter(further), ["raft.wasm"]);
         assert_eq!(Vec::from_iter(lab), ["lab.wasm", "raft_lab.wasm"]);
+        let own = [
+            "workshop.wasm",
+            "workshop/python-1.wasm",
+            "workshop/start.js",
+        ];
+        assert_eq!(Vec::from_iter(of_workshop(&site, &page).1), own);
     }
 
     #[test]
     fn the_limit_itself_is_within_the_budget() {
-        for budget in [Budget::First, Budget::Further, Budget::Lab] {
+        for budget in [
+            Budget::First,
+            Budget::Further,
+            Budget::Lab,
+            Budget::Workshop,
+        ] {
             let most = budget.bytes_max();
             let check = |sizes: &[u64]| verdict(&[load(budget, "raft", sizes)]);
             assert_eq!(check(&[most - 10, 10]), Ok(()));

@@ -269,7 +269,10 @@ fn put(tree: &Tree, work: &Path, dist: &Path, chunks: Chunks) -> Result<Page, St
         let path = work.join(format!("{chunk}.wasm"));
         let mut bytes = fs::read(&path).map_err(|error| told(&path, &error))?;
         if chunk == plan::LINKS {
-            bytes.extend(wasm::custom("files", &listed(&page, plan::is_of_lab)));
+            bytes.extend(wasm::custom(
+                "files",
+                &listed(&page, plan::is_listed_by_links),
+            ));
         }
         let file = format!("{}-{}.wasm", chunk.replace('_', "-"), hashed(&bytes));
         page.hashes.insert(file.clone(), integrity(&bytes));
@@ -294,7 +297,10 @@ fn put(tree: &Tree, work: &Path, dist: &Path, chunks: Chunks) -> Result<Page, St
 fn glued(script: &str, page: &Page) -> Result<String, String> {
     let is_import = |line: &str| line.starts_with("import * as ") && line.contains(SPLIT);
     let given = format!("\"./{SPLIT}.js\": ");
-    let mut out = GLUE.replace("{files}", &listed(page, |name| !plan::is_of_lab(name)));
+    let mut out = GLUE.replace(
+        "{files}",
+        &listed(page, |name| !plan::is_listed_by_links(name)),
+    );
     let mut is_given = false;
     for line in script.lines().filter(|line| !is_import(line)) {
         match line.trim_start().starts_with(&given) {

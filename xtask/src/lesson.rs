@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::chunks::told;
+use crate::plan;
 use crate::run;
 use crate::setup;
 use crate::tree::Tree;
@@ -89,6 +90,11 @@ pub fn title(id: &str) -> String {
 
 /// Writes the lesson, lists it, and has the tests record its runs.
 pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
+    if plan::is_reserved(id) {
+        return Err(format!(
+            "`{id}` names a part of the page: choose another name; nothing was written"
+        ));
+    }
     let names = Names::of(id);
     let (folder, package) = (tree.path("lessons").join(id), format!("lesson-{id}"));
     let manifest = depending(&tree.read(MANIFEST)?, id)?;
@@ -167,6 +173,16 @@ fn put(path: &Path, text: &str) -> Result<(), String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_lesson_cannot_be_named_as_a_part_of_the_page() {
+        let nowhere = std::env::temp_dir().join("netsplit-no-checkout");
+        let tree = Tree::find().unwrap().copy(nowhere.clone(), nowhere);
+        for name in ["workshop", "home"] {
+            let problem = write(&tree, name).expect_err(name);
+            assert!(problem.contains("a part of the page"), "{problem}");
+        }
+    }
 
     #[test]
     fn a_name_is_told_in_every_form() {

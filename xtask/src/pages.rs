@@ -12,6 +12,7 @@ use std::path::Path;
 
 use crate::chunks::told;
 use crate::links::{LANGS, Links, ROOT, path};
+use crate::plan::WORKSHOP;
 use crate::policy::Inline;
 use crate::run;
 use crate::setup::browser;
@@ -72,13 +73,14 @@ impl Snapshot {
 }
 
 /// Writes the pages into `dist`. `html` is the page that they are made of, with [`ROOT`] where an address of the site
-/// begins.
+/// begins. `of_workshop` lists the files that the workshop's pages ask for at once.
 pub fn write(
     tree: &Tree,
     dist: &Path,
     links: &Links,
     html: &str,
     lessons: &[String],
+    of_workshop: &str,
 ) -> Result<(), String> {
     let app = html.replace(ROOT, &links.root(0));
     put(&dist.join("index.html"), &app)?;
@@ -99,6 +101,8 @@ pub fn write(
     );
     let mut inline = Inline::default();
     for lang in LANGS {
+        let light = inline.seal(&workshop(html, lang, of_workshop, links)?)?;
+        put(&dist.join(path(WORKSHOP, lang)).join("index.html"), &light)?;
         for name in [HOME].into_iter().chain(lessons.iter().map(String::as_str)) {
             let file = taken.join(format!("{name}.{lang}.html"));
             let shot = fs::read_to_string(&file).map_err(|error| told(&file, &error))?;
@@ -143,22 +147,57 @@ fn put(path: &Path, text: &str) -> Result<(), String> {
 
 /// One page: `html` with its metadata, its initial view and the lesson's prose.
 fn page(html: &str, shot: &Snapshot, text: &str, links: &Links) -> Result<String, String> {
-    let lang = &shot.lang;
-    let depth = path(&shot.name, lang).matches('/').count();
-    let own = match (shot.lesson(), lang.as_str()) {
-        (Some(lesson), _) => format!(" data-page=\"#/lesson/{lesson}\""),
+    let boot = between(html, BOOT)?;
+    let head = format!("{}{}</head>", links.head(shot), whole_at_once(shot));
+    let page = html
+        .replacen(boot, &body(shot, text, boot), 1)
+        .replacen("</head>", &head, 1);
+    let page = match shot.lesson() {
+        Some(lesson) => with_own_files(&page, lesson)?,
+        None => page,
+    };
+    let words = (&*shot.title, &*shot.description);
+    addressed(&page, &shot.name, &shot.lang, words, links)
+}
+
+/// A page of the workshop. It only starts the app, since there is nothing to read before that runs.
+fn workshop(html: &str, lang: &str, files: &str, links: &Links) -> Result<String, String> {
+    let words = match lang {
+        "en" => (
+            "Workshop · Netsplit",
+            "Write a node in Python, break it, and watch the shortest run in which it fails.",
+        ),
+        _ => (
+            "编程工坊 · Netsplit",
+            "用 Python 编写节点，给它制造故障，再观看让它出错的最短运行过程。",
+        ),
+    };
+    let own = format!("{FILES}{files}</script>");
+    let page = html.replacen(between(html, (FILES, "</script>"))?, &own, 1);
+    addressed(&page, WORKSHOP, lang, words, links)
+}
+
+/// `html` as the page in the folder of this name and language.
+fn addressed(
+    html: &str,
+    name: &str,
+    lang: &str,
+    (title, description): (&str, &str),
+    links: &Links,
+) -> Result<String, String> {
+    let depth = path(name, lang).matches('/').count();
+    let own = match (name, lang) {
         // The home page with no explicit language uses the reader's language.
-        (None, "en") => String::new(),
-        (None, _) => " data-page=\"#/\"".to_owned(),
+        (HOME, "en") => String::new(),
+        (HOME, _) => " data-page=\"#/\"".to_owned(),
+        _ => format!(" data-page=\"#/lesson/{name}\""),
     };
     let begins = format!("<html lang=\"{lang}\" data-root=\"{ROOT}\"{own}>");
-    let title = format!("<title>{}</title>", escaped(&shot.title));
+    let title = format!("<title>{}</title>", escaped(title));
     let description = format!(
         "<meta name=\"description\" content=\"{}\">",
-        escaped(&shot.description)
+        escaped(description)
     );
-    let boot = between(html, BOOT)?;
-    let shown = body(shot, text, boot);
     let page = html
         .replacen("<html lang=\"en\">", &begins, 1)
         .replacen(between(html, ("<title>", "</title>"))?, &title, 1)
@@ -167,17 +206,7 @@ fn page(html: &str, shot: &Snapshot, text: &str, links: &Links) -> Result<String
             &description,
             1,
         )
-        .replacen(boot, &shown, 1)
-        .replacen(FILES, &(slim(START) + FILES), 1)
-        .replacen(
-            "</head>",
-            &format!("{}{}</head>", links.head(shot), whole_at_once(shot)),
-            1,
-        );
-    let page = match shot.lesson() {
-        Some(lesson) => with_own_files(&page, lesson)?,
-        None => page,
-    };
+        .replacen(FILES, &(slim(START) + FILES), 1);
     Ok(page.replace(ROOT, &links.root(depth)))
 }
 
@@ -346,6 +375,21 @@ mod tests {
         assert!(!page.contains("<h3>Ask"), "what is asked is not read ahead");
         assert!(!page.contains(ROOT), "{page}");
         assert!(!page.contains('\u{1f}'), "HTML has no control characters");
+    }
+
+    #[test]
+    fn a_page_of_the_workshop_only_starts_the_app() {
+        let page = workshop(HTML, "zh-CN", "{\"all\":{}}", &Links::Relative).unwrap();
+        for part in [
+            "<html lang=\"zh-CN\" data-root=\"../../\" data-page=\"#/lesson/workshop\">",
+            "<title>编程工坊 · Netsplit</title>",
+            "id=\"files\">{\"all\":{}}</script>",
+            "<script src=\"../../a.js\">",
+            "page.dataset.root = ",
+            BOOT.0,
+        ] {
+            assert!(page.contains(part), "{part} is not in\n{page}");
+        }
     }
 
     #[test]

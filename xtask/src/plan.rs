@@ -22,8 +22,10 @@ pub const HOME: &str = "home";
 pub const PANELS: &str = "panels";
 /// The chunk that encodes and decodes links, needed by all other non-lesson chunks.
 pub const LINKS: &str = "links";
+/// The chunk of the page where students write Python.
+pub const WORKSHOP: &str = "workshop";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 6] = [HOME, PANELS, LINKS, "class", "pages", "tools"];
+const NO_LESSONS: [&str; 7] = [HOME, PANELS, LINKS, WORKSHOP, "class", "pages", "tools"];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -76,9 +78,15 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         let others = needed_by
             .iter()
             .filter(|name| !homes.contains(lesson_of(name)));
-        let others: BTreeSet<String> = others.cloned().collect();
+        let mut others: BTreeSet<String> = others.cloned().collect();
+        // Few open the workshop, so it takes a copy rather than move a piece to a chunk that more visits load.
+        let is_copied = !has_variables(file) && others.remove(WORKSHOP);
         if !others.is_empty() {
             homes.insert(chunk_of(&others));
+        }
+        let is_there = |home: &&str| wanted(WORKSHOP).contains(home);
+        if is_copied && !homes.iter().any(is_there) {
+            homes.insert(WORKSHOP);
         }
         if homes.len() > 1 && (is_common || has_variables(file)) {
             homes = [SHARED].into();
@@ -120,7 +128,7 @@ fn chunk_of(needed_by: &BTreeSet<String>) -> &str {
 }
 
 /// Whether a chunk is the lab or a lesson's part of it.
-pub fn is_of_lab(name: &str) -> bool {
+fn is_of_lab(name: &str) -> bool {
     name == LAB || name.ends_with(LAB_OF)
 }
 
@@ -130,7 +138,14 @@ fn lesson_of(name: &str) -> &str {
 
 /// The chunks that must be there for one to work, besides itself.
 pub fn needs<'a>(chunks: &'a Chunks, chunk: &str) -> Vec<&'a str> {
-    let wanted = match chunk {
+    let wanted = wanted(chunk);
+    let names = chunks.keys().map(String::as_str);
+    names.filter(|name| wanted.contains(name)).collect()
+}
+
+/// The chunks that one needs, if the plan has them.
+fn wanted(chunk: &str) -> Vec<&str> {
+    match chunk {
         SHARED => vec![],
         BASE => vec![SHARED],
         HOME | LINKS => vec![SHARED, BASE],
@@ -141,15 +156,23 @@ pub fn needs<'a>(chunks: &'a Chunks, chunk: &str) -> Vec<&'a str> {
             Some(lesson) => vec![SHARED, BASE, LINKS, PARTS, LAB, lesson],
             None => vec![SHARED],
         },
-    };
-    let names = chunks.keys().map(String::as_str);
-    names.filter(|name| wanted.contains(name)).collect()
+    }
 }
 
 /// Whether any lesson may need a chunk at any moment, so that it is kept for when there is no network.
-/// Lessons and the lab are kept once they were opened.
+/// Lessons, the lab and the workshop are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    [SHARED, BASE, PARTS, FACES].contains(&chunk) || NO_LESSONS.contains(&chunk)
+    is_reserved(chunk) && ![LAB, WORKSHOP].contains(&chunk)
+}
+
+/// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.
+pub fn is_reserved(name: &str) -> bool {
+    [SHARED, BASE, PARTS, FACES, LAB].contains(&name) || NO_LESSONS.contains(&name)
+}
+
+/// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
+pub fn is_listed_by_links(chunk: &str) -> bool {
+    is_of_lab(chunk) || chunk == WORKSHOP
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.
@@ -232,6 +255,23 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["home", "lab", "links"], BASE);
         check(&["lab", "tools"], PARTS);
         check(&["panels", "raft", "tools"], "faces raft");
+    }
+
+    #[test]
+    fn the_workshop_moves_no_piece_to_a_chunk_that_more_visits_load() {
+        let check = |other: &[&str], expect: &str| {
+            assert_eq!(homes(&[other, &[WORKSHOP]].concat(), false), expect);
+        };
+        check(&[], "workshop");
+        check(&["raft"], "raft workshop");
+        check(&["lab", "raft_lab"], "lab workshop");
+        check(&["home"], "home workshop");
+        check(&["class"], "class workshop");
+        check(&["lab", "tools"], PARTS);
+        check(&["links"], LINKS);
+        check(&["paxos", "raft", "retry"], SHARED);
+        assert_eq!(homes(&["lab", WORKSHOP], true), PARTS);
+        assert!(!is_for_all(WORKSHOP));
     }
 
     #[test]

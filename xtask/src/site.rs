@@ -39,7 +39,8 @@ pub fn build(tree: &Tree, dist: &Path, public_url: Option<&str>) -> Result<Page,
         .iter()
         .map(|lesson| lesson.replace('_', "-"))
         .collect();
-    pages::write(tree, dist, &Links::parse(public_url), &html, &lessons)?;
+    let links = Links::parse(public_url);
+    pages::write(tree, dist, &links, &html, &lessons, &of_workshop(&page))?;
     offline::write(tree, dist, &page)?;
     Ok(page)
 }
@@ -123,11 +124,7 @@ fn start(public: &str, page: &Page) -> String {
             .chain(names.iter().copied());
         chunks.filter_map(|chunk| page.file(chunk)).collect()
     };
-    let line = |key: &str, files: BTreeSet<&str>| {
-        let file = |file: &&str| format!("{file:?}:{:?}", page.hash(file));
-        let files: Vec<String> = files.iter().map(file).collect();
-        format!("{key:?}:{{{}}}", files.join(","))
-    };
+    let line = |key: &str, files| listed(page, key, files);
     let lesson = |name: &&str| line(&format!("/{}", name.replace('_', "-")), files(&[name]));
     let mut lines: Vec<String> = plan::lessons(&page.chunks).iter().map(lesson).collect();
     let (script, wasm) = (
@@ -146,6 +143,26 @@ fn start(public: &str, page: &Page) -> String {
          <script>{}</script>\n<script type=\"module\" src={script}></script>\n",
         lines.join(",\n"),
         slim(include_str!("../ahead.js"))
+    )
+}
+
+/// One address with its files and their hashes, for `ahead.js`.
+fn listed(page: &Page, key: &str, files: BTreeSet<&str>) -> String {
+    let file = |file: &&str| format!("{file:?}:{:?}", page.hash(file));
+    let files: Vec<String> = files.iter().map(file).collect();
+    format!("{key:?}:{{{}}}", files.join(","))
+}
+
+/// The list for the workshop's own pages. Under its address, `ahead.js` would ask for a lesson's text too.
+fn of_workshop(page: &Page) -> String {
+    let wasm = format!("{}_bg.wasm", page.stem);
+    let chunks = plan::needs(&page.chunks, plan::WORKSHOP).into_iter();
+    let files = chunks
+        .chain([plan::WORKSHOP])
+        .filter_map(|chunk| page.file(chunk));
+    format!(
+        "{{{}}}",
+        listed(page, "all", files.chain([&*wasm]).collect())
     )
 }
 
@@ -204,7 +221,9 @@ mod tests {
 ";
 
     fn page() -> Page {
-        let names = ["a_b", "a_b_lab", "base", "home", "lab", "shared"];
+        let names = [
+            "a_b", "a_b_lab", "base", "home", "lab", "shared", "workshop",
+        ];
         Page {
             stem: "netsplit-web-1".into(),
             files: names
@@ -241,6 +260,13 @@ mod tests {
             assert!(html.contains(files), "{html}");
         }
         assert!(html.ends_with("</script>\n</head>\n"), "{html}");
+    }
+
+    #[test]
+    fn only_the_pages_of_the_workshop_name_its_chunk() {
+        let all = r#"{"all":{"base.wasm":"","netsplit-web-1_bg.wasm":"","shared.wasm":"","workshop.wasm":""}}"#;
+        assert_eq!(of_workshop(&page()), all);
+        assert!(!start("./", &page()).contains("workshop"));
     }
 
     #[test]

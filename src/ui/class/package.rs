@@ -126,7 +126,7 @@ fn is_needed(file: &str, syllabus: &Syllabus) -> bool {
     match chunks::known_id(stem) {
         _ if !["", "text", "code", "inline"].contains(&folder) => false,
         Some(lesson) => syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
-        None => !["class", "home"].contains(&stem),
+        None => !["class", "home", "workshop"].contains(&stem),
     }
 }
 

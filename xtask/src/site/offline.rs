@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn a_first_visit_keeps_only_what_any_lesson_needs() {
-        let names = ["lab", "pages", "raft", "shared", "tools"];
+        let names = ["lab", "pages", "raft", "shared", "tools", "workshop"];
         let page = Page {
             files: names
                 .map(|name| (name.into(), format!("{name}.wasm")))
@@ -98,6 +98,10 @@ mod tests {
         );
         check(
             "text/raft.en.txt code/raft.txt pictures/raft.svg",
+            Kept::Opened,
+        );
+        check(
+            "workshop.wasm workshop/start.js workshop/python-1.wasm zh-CN/workshop/index.html",
             Kept::Opened,
         );
         check(
