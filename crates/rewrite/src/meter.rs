@@ -91,7 +91,8 @@ impl<'a> Meter<'a> {
     ) -> Self {
         let calls = originals.iter().map(|id| (*id, callees(module, *id)));
         let calls: BTreeMap<_, _> = calls.collect();
-        let calls_any = |id: &FunctionId, of: &Functions| calls[id].iter().any(|it| of.contains(it));
+        let calls_any =
+            |id: &FunctionId, of: &Functions| calls[id].iter().any(|it| of.contains(it));
         let has = |id: &FunctionId, is: fn(&Instr) -> bool| instructions(module, *id).any(is);
         let those = |is: &dyn Fn(&FunctionId) -> bool| -> Functions {
             originals.iter().copied().filter(is).collect()
@@ -115,12 +116,14 @@ impl<'a> Meter<'a> {
             code.global_set(control.fuel).local_get(params[0]);
         });
         let nan_64 = function(module, &[F64], &[F64], |code, params| {
-            code.local_get(params[0]).f64_const(f64::from_bits(0x7ff8 << 48));
+            code.local_get(params[0])
+                .f64_const(f64::from_bits(0x7ff8 << 48));
             code.local_get(params[0]).local_get(params[0]);
             code.binop(B::F64Eq).select(None);
         });
         let nan_32 = function(module, &[F32], &[F32], |code, params| {
-            code.local_get(params[0]).f32_const(f32::from_bits(0x7fc0 << 16));
+            code.local_get(params[0])
+                .f32_const(f32::from_bits(0x7fc0 << 16));
             code.local_get(params[0]).local_get(params[0]);
             code.binop(B::F32Eq).select(None);
         });
@@ -150,7 +153,9 @@ impl<'a> Meter<'a> {
             when(code, |code| {
                 code.i32_const(reason as i32);
                 code.i32_const(i32::from(!self.catching.contains(&id)));
-                code.call(control.stop).global_get(control.thrown).br_if(unwind);
+                code.call(control.stop)
+                    .global_get(control.thrown)
+                    .br_if(unwind);
             });
         };
         for (sequence, is_loop) in all {

@@ -52,6 +52,7 @@ pub struct Cx<'a, P: Protocol> {
     now_us: i64,
     monotonic_us: u64,
     lie: Lie,
+    pub(super) spent: u64,
     random: &'a mut Random,
     effects: &'a mut Effects<P>,
 }
@@ -71,6 +72,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
             now_us,
             monotonic_us: u64::try_from(now_us).unwrap_or(0),
             lie,
+            spent: 0,
             random,
             effects,
         }
@@ -86,13 +88,14 @@ impl<'a, P: Protocol> Cx<'a, P> {
     }
 
     /// The context of this same handler execution for a protocol within this one, which asks for
-    /// effects of its own.
+    /// effects of its own. What it [spends](Cx::spend) is not counted.
     pub fn within<'b, Q: Protocol>(&'b mut self, effects: &'b mut Effects<Q>) -> Cx<'b, Q> {
         Cx {
             me: self.me,
             now_us: self.now_us,
             monotonic_us: self.monotonic_us,
             lie: self.lie,
+            spent: 0,
             random: self.random,
             effects,
         }
@@ -159,6 +162,11 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// Records in the client history that this node stopped waiting for `op`, which may have taken effect.
     pub fn give_up(&mut self, op: u64) {
         self.effects.replies.push((op, None));
+    }
+
+    /// Adds to [`super::World::work`], for a handler whose cost has no small bound. One unit is about 250 ns.
+    pub fn spend(&mut self, work: u64) {
+        self.spent = self.spent.saturating_add(work);
     }
 
     /// Something worth telling happened.

@@ -193,17 +193,16 @@ impl Shared {
     }
 
     fn written(&self) -> Result<String, LinkError> {
-        let plain = postcard::to_allocvec(self).map_err(|_| LinkError::TooLong)?;
+        self.written_with(&[])
+    }
+
+    pub(super) fn written_with(&self, appendix: &[u8]) -> Result<String, LinkError> {
+        let mut plain = postcard::to_allocvec(self).map_err(|_| LinkError::TooLong)?;
+        plain.extend_from_slice(appendix);
         if plain.len() > UNPACKED_BYTES_MAX {
             return Err(LinkError::TooLong);
         }
-        let packed = compress_to_vec(&plain, 9);
-        let mut bytes = checksum(&packed).to_vec();
-        bytes.extend_from_slice(&packed);
-        let text = format!(
-            "{ENGINE_VERSION}.{}",
-            Base64UrlUnpadded::encode_string(&bytes)
-        );
+        let text = seal_link(&plain);
         if text.len() > LINK_CHARS_MAX {
             Err(LinkError::TooLong)
         } else {
@@ -212,6 +211,13 @@ impl Shared {
     }
 
     fn read(text: &str) -> Result<Self, LinkError> {
+        match Self::read_with_appendix(text)? {
+            (shared, appendix) if appendix.is_empty() => Ok(shared),
+            _ => Err(LinkError::Refused),
+        }
+    }
+
+    fn read_with_appendix(text: &str) -> Result<(Self, Vec<u8>), LinkError> {
         let text = text.trim();
         if text.len() > LINK_CHARS_MAX {
             return Err(LinkError::TooLong);
@@ -231,11 +237,18 @@ impl Shared {
         let plain = decompress_to_vec_with_limit(packed, UNPACKED_BYTES_MAX)
             .map_err(|_| LinkError::Damaged)?;
         match postcard::take_from_bytes::<Self>(&plain) {
-            Ok((shared, [])) if shared.script.is_sound() => Ok(shared),
+            Ok((shared, appendix)) if shared.script.is_sound() => Ok((shared, appendix.to_vec())),
             Ok(_) => Err(LinkError::Refused),
             Err(_) => Err(LinkError::Damaged),
         }
     }
+}
+
+/// Parts a link into that of its run, and the appendix that follows the run within it: see [`super::Supplied`].
+#[doc(hidden)]
+pub fn split_link(link: &str) -> Result<(String, Vec<u8>), LinkError> {
+    let (shared, appendix) = Shared::read_with_appendix(link)?;
+    Ok((shared.written()?, appendix))
 }
 
 /// Packs the postcard of a [`Shared`] into the text of a link, which [`Shared::decode`] unpacks before examining the

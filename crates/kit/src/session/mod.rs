@@ -78,6 +78,7 @@ pub use lesson::{
 pub use linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
 pub use link::{
     LINK_CHARS_MAX, LinkError, Origin, fetch_links, has_links, lesson_of, script_of, seal_link,
+    split_link,
 };
 pub use params::{Choice, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends};
 pub use rule::{BUILT_RUNS, Built, Line, Part, RULE, Rule, asked_rule, built_task, rules};
@@ -96,5 +97,5 @@ pub use traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReplyOf, RequestOf, Taught, Teaching, TimerOf,
     Wording,
 };
-pub use typed::Run;
+pub use typed::{Run, Supplied};
 pub use without::Without;

@@ -165,7 +165,7 @@ pub enum ParamError {
 
 /// The values of a lesson's parameters.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Params(Vec<i64>);
+pub struct Params(pub(super) Vec<i64>);
 
 impl Params {
     /// Every parameter at its default.

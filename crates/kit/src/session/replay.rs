@@ -27,19 +27,25 @@ impl AnyRun {
         lesson: &str,
         begin: fn(Params, u64) -> Result<Self, ParamError>,
     ) -> Result<Self, LinkError> {
-        let shared = Shared::decode(link)?;
+        let mut shared = Shared::decode(link)?;
         if shared.lesson != lesson {
             return Err(LinkError::OtherLesson(shared.lesson));
         }
-        let mut run = begin(shared.params, shared.seed).map_err(|_| LinkError::Refused)?;
-        run.branches[0].script = shared.script;
+        let params = core::mem::take(&mut shared.params.0);
+        let mut run = begin(Params(params), shared.seed).map_err(|_| LinkError::Refused)?;
+        run.follow(shared);
+        Ok(run)
+    }
+
+    /// Takes the acts and the moments of a link.
+    pub(super) fn follow(&mut self, shared: Shared) {
+        self.branches[0].script = shared.script;
         let steps = shared.steps_known.max(shared.step).min(STEPS_MAX);
-        run.replay = Some(Replay {
+        self.replay = Some(Replay {
             shared: (shared.step, shared.now),
             end: (steps, shared.known_until),
             passed: None,
         });
-        Ok(run)
     }
 
     /// See [`super::Session::replay`].

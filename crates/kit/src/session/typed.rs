@@ -15,13 +15,48 @@ use engine::sim::{Input, InputError, Lie, MessageId, Micros, NodeId, Payload, Re
 /// A run of one lesson.
 pub struct Run<L: Taught> {
     pub(crate) any: AnyRun,
+    /// What its links carry after the run.
+    appendix: Vec<u8>,
+    refuses: fn(&Input) -> Option<InputError>,
     lesson: PhantomData<L>,
+}
+
+/// A protocol that a lesson's parameters cannot describe, such as a student's program.
+#[doc(hidden)]
+pub struct Supplied<P> {
+    pub protocol: P,
+    /// Describes it in links: see [`super::split_link`].
+    pub appendix: Vec<u8>,
+    /// Names the acts that it cannot carry out faithfully.
+    pub refuses: fn(&Input) -> Option<InputError>,
 }
 
 impl<L: Taught> Run<L> {
     fn of(any: AnyRun) -> Self {
-        let lesson = PhantomData;
-        Self { any, lesson }
+        Self {
+            any,
+            appendix: Vec::new(),
+            refuses: |_| None,
+            lesson: PhantomData,
+        }
+    }
+
+    /// A run of a supplied protocol in which nothing has happened yet.
+    #[doc(hidden)]
+    pub fn supplied(own: Supplied<L::P>, params: Params, seed: u64) -> Result<Self, ParamError> {
+        let params = params.checked(L::PARAMS)?;
+        Ok(Self {
+            any: Self::begin_with(own.protocol, params, seed),
+            appendix: own.appendix,
+            refuses: own.refuses,
+            lesson: PhantomData,
+        })
+    }
+
+    /// Gives such a run the acts of a link without an appendix, as [`Run::load`] does.
+    #[doc(hidden)]
+    pub fn follow(&mut self, link: &str) -> Result<(), LinkError> {
+        link::Shared::decode(link).map(|shared| self.any.follow(shared))
     }
 
     /// A run in which nothing has happened yet.
@@ -31,7 +66,11 @@ impl<L: Taught> Run<L> {
 
     fn begin(params: Params, seed: u64) -> Result<AnyRun, ParamError> {
         let params = params.checked(L::PARAMS)?;
-        let (state, tasks) = watched::Typed::<L>::start(&params, seed);
+        Ok(Self::begin_with(L::protocol(&params), params, seed))
+    }
+
+    fn begin_with(protocol: L::P, params: Params, seed: u64) -> AnyRun {
+        let (state, tasks) = watched::Typed::<L>::start(protocol, &params, seed);
         let facts = Facts {
             about: L::ABOUT,
             specs: L::PARAMS,
@@ -49,12 +88,13 @@ impl<L: Taught> Run<L> {
             tasks,
         };
         let trace = Box::new(trace::Typed::<L>(Records::new()));
-        Ok(AnyRun::new(facts, params, seed, state, trace))
+        AnyRun::new(facts, params, seed, state, trace)
     }
 
     /// The run once everything that happens at time zero has happened: its nodes have started.
     pub fn started(self) -> Self {
-        Self::of(self.any.started())
+        let any = self.any.started();
+        Self { any, ..self }
     }
 
     /// The run of a link, at the moment that was shared.
@@ -86,6 +126,21 @@ macro_rules! forward {
 }
 
 impl<L: Taught> Session for Run<L> {
+    fn check(&self, input: &Input) -> Result<(), InputError> {
+        (self.refuses)(input).map_or_else(|| self.any.check(input), Err)
+    }
+
+    fn inject(&mut self, input: Input) -> Result<(), InputError> {
+        (self.refuses)(&input).map_or_else(|| self.any.inject(input), Err)
+    }
+
+    fn link(&self) -> Result<String, LinkError> {
+        match self.appendix.is_empty() {
+            true => self.any.link(),
+            false => self.any.shared().written_with(&self.appendix),
+        }
+    }
+
     forward! { &self:
         about() -> &'static About;
         param_specs() -> &'static [Param];
@@ -95,7 +150,6 @@ impl<L: Taught> Session for Run<L> {
         speed_milli() -> u32;
         status() -> Status;
         interesting(steps_max: u32) -> Option<(u32, Micros)>;
-        check(input: &Input) -> Result<(), InputError>;
         requests() -> Vec<RequestChoice>;
         lies(node: NodeId) -> Vec<LieChoice>;
         timers(node: NodeId, lang: Lang) -> Vec<(Micros, String, Payload)>;
@@ -132,7 +186,6 @@ impl<L: Taught> Session for Run<L> {
         tally(tally: &mut Tally);
         digest() -> u64;
         script() -> Script;
-        link() -> Result<String, LinkError>;
         print_trace(out: &mut dyn core::fmt::Write, lang: Lang) -> core::fmt::Result;
         parse_request(words: &str) -> Option<Payload>;
         request_words(request: &Payload) -> Option<String>;
@@ -152,7 +205,6 @@ impl<L: Taught> Session for Run<L> {
         seek_time(at: Micros);
         advance(until: Micros, steps_max: u32) -> Advance;
         next_interesting(steps_max: u32) -> bool;
-        inject(input: Input) -> Result<(), InputError>;
         switch_branch(id: usize) -> bool;
         adopt(link: &str) -> Result<bool, LinkError>;
         name_branch(id: usize, name: &str);

@@ -82,7 +82,7 @@ pub(super) struct Typed<L: Taught> {
 
 impl<L: Taught> Typed<L> {
     /// The state before the first step, and the lesson's tasks. Only those that fit the run are watched.
-    pub fn start(params: &Params, seed: u64) -> (State, Vec<TaskView>) {
+    pub fn start(protocol: L::P, params: &Params, seed: u64) -> (State, Vec<TaskView>) {
         let mut watches = L::properties(params);
         let course = Course::<L> {
             story: L::story(params),
@@ -103,7 +103,7 @@ impl<L: Taught> Typed<L> {
                 watches.push(task.goal);
             }
         }
-        let world = World::new(L::protocol(params), L::config(params, seed));
+        let world = World::new(protocol, L::config(params, seed));
         let at = Standing {
             event_at: world.next_at(),
             asked: vec![None; course.predictions.len()],

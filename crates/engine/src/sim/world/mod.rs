@@ -235,7 +235,7 @@ impl<P: Protocol> World<P> {
         self.next_record
     }
 
-    /// The work that faults have caused so far: the messages, nodes and links that they visited.
+    /// The work so far: the messages, nodes and links that faults visited, and what handlers [spent](Cx::spend).
     pub fn work(&self) -> u64 {
         self.work
     }
@@ -401,6 +401,7 @@ impl<P: Protocol> World<P> {
         let mut cx = context(id, clock, now, slot.lie, random, &mut effects);
         slot.node = Some(self.protocol.boot(&mut slot.disk, &mut cx));
         slot.power = Power::Up;
+        self.work = self.work.wrapping_add(cx.spent);
         self.write(id, before, record, effects, sink);
     }
 
@@ -440,6 +441,7 @@ impl<P: Protocol> World<P> {
         let (clock, random) = (&slot.clock, &mut slot.random);
         let mut cx = context(id, clock, now, slot.lie, random, &mut effects);
         run(&self.protocol, node, &mut slot.disk, &mut cx);
+        self.work = self.work.wrapping_add(cx.spent);
         self.write(id, before, record, effects, sink);
     }
 

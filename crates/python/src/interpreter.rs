@@ -1,0 +1,309 @@
+//! The interpreter: starting it, calling its prelude, and copying it.
+
+use crate::PRELUDE;
+use crate::machine::{Export, Halt, Machine, Runtime};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+const MEMORY_BYTES: usize = 1 << 20;
+const PAGE_BYTES: usize = 4096;
+const STACK_WORDS: i32 = 4096;
+const HEAP_BYTES: i32 = 640 << 10;
+
+/// A value crosses MicroPython's bridge as three words, of which the first is its kind.
+const VALUE_BYTES: i32 = 12;
+const INTEGER: i32 = 3;
+const TEXT: i32 = 5;
+
+type Page = Rc<[u8; PAGE_BYTES]>;
+
+/// What the prelude is asked to do: see `entry` there.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Op {
+    /// Hands over a message.
+    Message,
+    /// Fires a timer.
+    Timer,
+    /// Hands over a client's request.
+    Request,
+    /// Runs the program, and starts the node from a disk.
+    Boot,
+    /// Writes the disk out.
+    Disk,
+    /// Compiles the program.
+    Compile,
+    /// Describes the node.
+    Look,
+}
+
+/// The arguments of the prelude's `entry`.
+#[derive(Copy, Clone, Debug)]
+#[non_exhaustive]
+pub struct Call<'a> {
+    /// What to do.
+    pub op: Op,
+    /// The text that goes with it.
+    pub text: &'a str,
+    /// The number that goes with it.
+    pub number: i32,
+    /// The seed of `random`.
+    pub seed: i32,
+    /// What `now()` gives.
+    pub now_ms: i32,
+}
+
+impl<'a> Call<'a> {
+    /// A call whose numbers are zero.
+    pub fn new(op: Op, text: &'a str) -> Self {
+        Self {
+            op,
+            text,
+            number: 0,
+            seed: 0,
+            now_ms: 0,
+        }
+    }
+}
+
+/// Why the sandbox ended a call.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Stop {
+    /// Its fuel was spent.
+    Fuel,
+    /// Its calls were nested too deeply.
+    Depth,
+    /// It asked for a clock, or for JavaScript.
+    Unavailable,
+    /// The interpreter broke down: its memory is full or damaged.
+    Broken,
+}
+
+/// The result of a call.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Done {
+    /// What it returned.
+    pub text: String,
+    /// Set even if the program caught the exception that was to stop it.
+    pub stop: Option<Stop>,
+    /// The fuel that it used; all of it after a stop.
+    pub fuel: u32,
+}
+
+/// Addresses that never change once the interpreter has started.
+#[derive(Copy, Clone)]
+struct Bridge {
+    /// Room for a result and five arguments.
+    values: i32,
+    entry: i32,
+    raiser: i32,
+}
+
+/// An interpreter. A copy shares the pages of memory that are the same.
+pub struct Python {
+    runtime: Rc<Runtime>,
+    bridge: Bridge,
+    /// Its memory when it was last copied.
+    pages: RefCell<Rc<[Page]>>,
+    /// The machine that holds it, from its first call on.
+    live: Option<Box<dyn Machine>>,
+}
+
+impl Python {
+    /// An interpreter that has run the prelude. `None` if the host cannot run it.
+    pub fn start(runtime: &Rc<Runtime>) -> Option<Self> {
+        let mut machine = runtime.fresh()?;
+        let bridge = boot(&mut *machine).ok()?;
+        let zeros = vec![Rc::new([0; PAGE_BYTES]); MEMORY_BYTES / PAGE_BYTES];
+        let started = Self {
+            runtime: Rc::clone(runtime),
+            bridge,
+            pages: RefCell::new(zeros.into()),
+            live: Some(machine),
+        };
+        Some(started.resting())
+    }
+
+    /// The same interpreter without its machine. Until its next call, a copy costs nothing.
+    pub fn resting(self) -> Self {
+        self.clone()
+    }
+
+    /// The runtime that it runs in.
+    pub fn runtime(&self) -> Rc<Runtime> {
+        Rc::clone(&self.runtime)
+    }
+
+    /// Calls the prelude with so much fuel.
+    pub fn call(&mut self, call: Call<'_>, fuel: u32) -> Done {
+        let (bridge, given) = (self.bridge, i32::try_from(fuel).unwrap_or(i32::MAX));
+        let mut done = Done {
+            text: String::new(),
+            stop: Some(Stop::Broken),
+            fuel,
+        };
+        let Some(machine) = self.machine() else {
+            self.runtime.fail();
+            return done;
+        };
+        let returned = enter(machine, bridge, call, given);
+        let [reason, left] = [Export::Reason, Export::Fuel].map(|it| run(machine, it, &[]));
+        done.stop = match reason {
+            Ok(0) if returned.is_ok() => None,
+            Ok(1) => Some(Stop::Fuel),
+            Ok(2) => Some(Stop::Depth),
+            Ok(3) => Some(Stop::Unavailable),
+            _ => done.stop,
+        };
+        if let (None, Ok(left)) = (done.stop, left) {
+            done.fuel = given.abs_diff(left);
+        }
+        match returned {
+            Ok(text) => done.text = text,
+            Err(Halt::Trap) => {}
+            Err(Halt::Host) => self.runtime.fail(),
+        }
+        done
+    }
+
+    fn machine(&mut self) -> Option<&mut dyn Machine> {
+        if self.live.is_none() {
+            let mut machine = self.runtime.lend()?;
+            for (place, page) in self.pages.get_mut().iter().enumerate() {
+                machine.write(place * PAGE_BYTES, &page[..]);
+            }
+            self.live = Some(machine);
+        }
+        Some(&mut **self.live.as_mut()?)
+    }
+}
+
+impl Clone for Python {
+    fn clone(&self) -> Self {
+        let mut pages = self.pages.borrow_mut();
+        if let Some(machine) = &self.live {
+            let mut now = [0; PAGE_BYTES];
+            let page = |(place, old): (usize, &Page)| {
+                machine.read(place * PAGE_BYTES, &mut now);
+                match is_same(old, &now) {
+                    true => Rc::clone(old),
+                    false => Rc::new(now),
+                }
+            };
+            *pages = pages.iter().enumerate().map(page).collect();
+        }
+        Self {
+            runtime: Rc::clone(&self.runtime),
+            bridge: self.bridge,
+            pages: RefCell::new(Rc::clone(&pages)),
+            live: None,
+        }
+    }
+}
+
+impl Drop for Python {
+    fn drop(&mut self) {
+        if let Some(machine) = self.live.take() {
+            self.runtime.take_back(machine);
+        }
+    }
+}
+
+/// In wasm, `==` compares byte by byte.
+fn is_same(one: &[u8; PAGE_BYTES], other: &[u8; PAGE_BYTES]) -> bool {
+    if cfg!(not(target_arch = "wasm32")) {
+        return one == other;
+    }
+    let (one, other) = (one.as_chunks::<16>().0, other.as_chunks::<16>().0);
+    let mut at = 0;
+    while at < one.len() && u128::from_ne_bytes(one[at]) == u128::from_ne_bytes(other[at]) {
+        at += 1;
+    }
+    at == one.len()
+}
+
+fn run(machine: &mut dyn Machine, export: Export, args: &[i32]) -> Result<i32, Halt> {
+    let mut all = [0; 4];
+    all[..args.len()].copy_from_slice(args);
+    machine.call(export as usize, all)
+}
+
+/// An address from the interpreter, if so many bytes from it on lie within its memory.
+fn within(at: i32, bytes: usize) -> Result<usize, Halt> {
+    let fits = |at: &usize| *at > 0 && bytes <= MEMORY_BYTES.saturating_sub(*at);
+    let at = usize::try_from(at).ok().filter(|at| *at < MEMORY_BYTES);
+    at.filter(fits).ok_or(Halt::Trap)
+}
+
+/// Copies a text into the interpreter, which frees it.
+fn put(machine: &mut dyn Machine, text: &str) -> Result<i32, Halt> {
+    let bytes = i32::try_from(text.len() + 1).map_err(|_| Halt::Trap)?;
+    let at = run(machine, Export::Malloc, &[bytes])?;
+    machine.write(within(at, text.len() + 1)?, text.as_bytes());
+    Ok(at)
+}
+
+/// The same for a name, which ends with a zero.
+fn put_name(machine: &mut dyn Machine, name: &str) -> Result<i32, Halt> {
+    put(machine, &format!("{name}\0"))
+}
+
+fn value(machine: &dyn Machine, at: i32) -> Result<[i32; 3], Halt> {
+    let mut words = [[0; 4]; 3];
+    machine.read(within(at, VALUE_BYTES as usize)?, words.as_flattened_mut());
+    Ok(words.map(i32::from_le_bytes))
+}
+
+fn boot(machine: &mut dyn Machine) -> Result<Bridge, Halt> {
+    run(machine, Export::Reset, &[i32::MAX])?;
+    run(machine, Export::Constructors, &[])?;
+    run(machine, Export::Init, &[STACK_WORDS, HEAP_BYTES])?;
+    run(machine, Export::InitProxy, &[])?;
+    let values = run(machine, Export::Malloc, &[6 * VALUE_BYTES])?;
+    let prelude = put(machine, PRELUDE)?;
+    run(
+        machine,
+        Export::Exec,
+        &[prelude, PRELUDE.len() as i32, values],
+    )?;
+    let name = put_name(machine, "__main__")?;
+    run(machine, Export::Import, &[name, values])?;
+    let main = value(machine, values)?[1];
+    let mut attribute = |name| {
+        let name = put_name(machine, name)?;
+        run(machine, Export::Attribute, &[main, name, values])?;
+        Ok(value(machine, values)?[1])
+    };
+    let (entry, exit) = (attribute("entry")?, attribute("EXIT_ADDRESS")?);
+    Ok(Bridge {
+        values,
+        entry,
+        // The third word of a built-in function is its C function.
+        raiser: value(machine, exit)?[2],
+    })
+}
+
+fn enter(machine: &mut dyn Machine, bridge: Bridge, call: Call, fuel: i32) -> Result<String, Halt> {
+    run(machine, Export::Reset, &[fuel, bridge.raiser])?;
+    let text = [TEXT, call.text.len() as i32, put(machine, call.text)?];
+    let [op, number, seed, now] =
+        [call.op as i32, call.number, call.seed, call.now_ms].map(|it| [INTEGER, it, 0]);
+    let args = [op, number, seed, now, text].map(|value| value.map(i32::to_le_bytes));
+    let args_at = bridge.values + VALUE_BYTES;
+    machine.write(args_at as usize, args.as_flattened().as_flattened());
+    run(
+        machine,
+        Export::Call,
+        &[bridge.entry, 5, args_at, bridge.values],
+    )?;
+    let [TEXT, length, at] = value(machine, bridge.values)? else {
+        return Err(Halt::Trap);
+    };
+    let length = usize::try_from(length).map_err(|_| Halt::Trap)?;
+    let at = within(at, length)?;
+    let mut bytes = vec![0; length];
+    machine.read(at, &mut bytes);
+    String::from_utf8(bytes).or_else(|it| Ok(String::from_utf8_lossy(it.as_bytes()).into_owned()))
+}

@@ -1,0 +1,119 @@
+//! The host of the command line and of tests: wasmi, or Wasmtime with the feature of that name. Their interfaces are
+//! nearly the same.
+
+use crate::MODULE_HASH;
+use crate::machine::{EXPORTS, Halt, Machine, Runtime};
+use std::rc::Rc;
+#[cfg(not(feature = "wasmtime"))]
+use wasmi as host;
+#[cfg(feature = "wasmtime")]
+use wasmtime as host;
+
+/// Why the module cannot be used.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ModuleError {
+    /// It is not the module of this release. This is its hash.
+    Other(u64),
+    /// The host refused it, in these words.
+    Refused(String),
+}
+
+/// The compiled module. Threads share it.
+#[derive(Clone)]
+pub struct Module(host::Module);
+
+impl Module {
+    /// Where `cargo xtask workshop` puts the module, from the top of the checkout.
+    pub const PATH: &str = "target/workshop/python.wasm";
+    /// Whether programs run as machine code. Otherwise they are about ten times slower.
+    pub const IS_COMPILED: bool = cfg!(feature = "wasmtime");
+
+    /// Compiles the module.
+    pub fn new(bytes: &[u8]) -> Result<Self, ModuleError> {
+        let hash = xxhash_rust::xxh64::xxh64(bytes, 0);
+        if hash != MODULE_HASH {
+            return Err(ModuleError::Other(hash));
+        }
+        let module = engine().and_then(|engine| host::Module::new(&engine, bytes));
+        module
+            .map(Self)
+            .map_err(|error| ModuleError::Refused(error.to_string()))
+    }
+
+    /// A runtime for this thread.
+    pub fn runtime(&self) -> Rc<Runtime> {
+        let module = self.0.clone();
+        Runtime::new(move || Some(Box::new(Instance::new(&module)?)))
+    }
+}
+
+#[cfg(feature = "wasmtime")]
+fn engine() -> Result<host::Engine, host::Error> {
+    host::Engine::new(
+        host::Config::new()
+            .max_wasm_stack(1 << 20)
+            .wasm_backtrace(false),
+    )
+}
+
+#[cfg(not(feature = "wasmtime"))]
+fn engine() -> Result<host::Engine, host::Error> {
+    let mut config = host::Config::default();
+    Ok(host::Engine::new(config.set_max_recursion_depth(20_000)))
+}
+
+#[cfg(feature = "wasmtime")]
+fn is_trap(error: &host::Error) -> bool {
+    let trap = error.downcast_ref::<host::Trap>();
+    trap.is_some_and(|trap| *trap != host::Trap::StackOverflow)
+}
+
+#[cfg(not(feature = "wasmtime"))]
+fn is_trap(error: &host::Error) -> bool {
+    let trap = error.as_trap_code();
+    trap.is_some_and(|trap| trap != host::TrapCode::StackOverflow)
+}
+
+struct Instance {
+    store: host::Store<()>,
+    functions: Vec<host::Func>,
+    memory: host::Memory,
+}
+
+impl Instance {
+    fn new(module: &host::Module) -> Option<Self> {
+        let mut store = host::Store::new(module.engine(), ());
+        let instance = host::Instance::new(&mut store, module, &[]).ok()?;
+        let mut export = |name| instance.get_export(&mut store, name);
+        let memory = export("memory")?.into_memory()?;
+        let functions = EXPORTS.iter().map(|(name, ..)| export(name)?.into_func());
+        let functions = functions.collect::<Option<_>>()?;
+        Some(Self {
+            store,
+            functions,
+            memory,
+        })
+    }
+}
+
+impl Machine for Instance {
+    fn call(&mut self, export: usize, args: [i32; 4]) -> Result<i32, Halt> {
+        let (_, count, has_result) = EXPORTS[export];
+        let (args, mut result) = (args.map(host::Val::I32), [host::Val::I32(0)]);
+        let results = &mut result[..usize::from(has_result)];
+        match self.functions[export].call(&mut self.store, &args[..count], results) {
+            Ok(()) => result[0].i32().ok_or(Halt::Host),
+            Err(error) if is_trap(&error) => Err(Halt::Trap),
+            Err(_) => Err(Halt::Host),
+        }
+    }
+
+    fn read(&self, at: usize, to: &mut [u8]) {
+        to.copy_from_slice(&self.memory.data(&self.store)[at..at + to.len()]);
+    }
+
+    fn write(&mut self, at: usize, from: &[u8]) {
+        self.memory.data_mut(&mut self.store)[at..at + from.len()].copy_from_slice(from);
+    }
+}

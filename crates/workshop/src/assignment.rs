@@ -1,0 +1,223 @@
+//! The ten assignments. A link names one by its place here, so the order stays.
+
+use crate::climate::{Ending, Trial};
+use crate::cost::{Cost, Measure};
+use crate::listed::{LISTED, Listed};
+use crate::protocol::{Ask, Op};
+use crate::rules::{self, Rule};
+use crate::text::Sheet;
+use engine::i18n::{Lang, Text};
+use engine::sim::Random;
+
+/// What a client does when no answer comes.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Retry {
+    /// It asks the same server again.
+    Same,
+    /// It asks the next server.
+    Next,
+    /// The same, and it begins with the server that answered last.
+    Leader,
+    /// It gives up. A server is given each request at most once.
+    Never,
+}
+
+/// An assignment.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Assignment {
+    /// Its name in addresses and on the command line.
+    pub id: &'static str,
+    /// A program that runs, and fails.
+    pub starter: &'static str,
+    /// What is measured without faults.
+    pub costs: &'static [Cost],
+    pub(crate) texts: [&'static str; 2],
+    pub(crate) servers: u16,
+    pub(crate) clients: u16,
+    /// Clients take these in turn. Without any, there is one client, which only looks on.
+    pub(crate) ops: &'static [Op],
+    pub(crate) retry: Retry,
+    pub(crate) rules: &'static [&'static Rule],
+    pub(crate) trial: Trial,
+}
+
+impl PartialEq for Assignment {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Assignment {
+    /// The assignment of this name.
+    pub fn named(id: &str) -> Option<&'static Self> {
+        ASSIGNMENTS.iter().find(|assignment| assignment.id == id)
+    }
+
+    /// Its title and its lesson.
+    pub fn listed(&self) -> &'static Listed {
+        &LISTED[self.place()]
+    }
+
+    /// Its text and its hints.
+    pub fn sheet(&self, lang: Lang) -> Sheet {
+        Sheet::read(lang.pick(self.texts[0], self.texts[1]))
+    }
+
+    /// Its properties: the id, the name and the claim of each.
+    pub fn properties(&self) -> impl Iterator<Item = (&'static str, &'static Text, &'static Text)> {
+        self.all_rules()
+            .map(|rule| (rule.id, &rule.name, &rule.claim))
+    }
+
+    pub(crate) fn all_rules(&self) -> impl Iterator<Item = &'static Rule> + use<> {
+        [&rules::RUNS].into_iter().chain(self.rules.iter().copied())
+    }
+
+    pub(crate) fn has_leader(&self) -> bool {
+        self.rules
+            .iter()
+            .any(|rule| rule.id == rules::ONE_LEADER.id)
+    }
+
+    pub(crate) fn place(&self) -> usize {
+        ASSIGNMENTS
+            .iter()
+            .position(|it| it == self)
+            .unwrap_or_default()
+    }
+
+    /// The request that comes after `count` others.
+    pub(crate) fn ask(&self, count: u32, random: &mut Random) -> Ask {
+        let op = self.ops[count as usize % self.ops.len()];
+        let server = random.below(self.servers.into()) as u16;
+        let amount = random.between(1, 9) as i16;
+        let is_down = self.trial.ending == Ending::Reads && random.below(5) < 2;
+        Ask {
+            op,
+            server: if op == Op::Commit { 0 } else { server },
+            value: match op {
+                Op::Read | Op::Id => 0,
+                Op::Add if is_down => -amount,
+                Op::Add => amount,
+                _ => (count % 30_000 + 1) as i16,
+            },
+        }
+    }
+}
+
+/// What most assignments have, and the files of one.
+macro_rules! usual {
+    ($id:literal) => {
+        Assignment {
+            id: $id,
+            starter: include_str!(concat!("../starters/", $id, ".py")),
+            texts: [
+                include_str!(concat!("../texts/", $id, ".en.md")),
+                include_str!(concat!("../texts/", $id, ".zh-CN.md")),
+            ],
+            costs: &[],
+            servers: 3,
+            clients: 2,
+            ops: &[],
+            retry: Retry::Same,
+            rules: &[],
+            trial: Trial::USUAL,
+        }
+    };
+}
+
+const SPREADS: &[&Rule] = &[
+    &rules::ANSWERS,
+    &rules::NOT_INVENTED,
+    &rules::REACHES_ALL,
+    &rules::FALLS_SILENT,
+];
+
+/// Every assignment, the easiest first.
+#[rustfmt::skip]
+pub static ASSIGNMENTS: [Assignment; 10] = [
+    Assignment {
+        servers: 1,
+        ops: &[Op::Add],
+        rules: &[&rules::ANSWERS, &rules::LINEARIZABLE],
+        costs: &[Cost::new(Measure::DiskBytes, 0, 150)],
+        trial: Trial { calm_requests: 40, ..Trial::USUAL },
+        ..usual!("exactly-once")
+    },
+    Assignment {
+        ops: &[Op::Id],
+        rules: &[&rules::ANSWERS_ALONE, &rules::UNIQUE],
+        costs: &[Cost::new(Measure::DiskWrites, 0, 20)],
+        trial: Trial { requests: 30, calm_requests: 100, clocks_jump: true, ..Trial::USUAL },
+        ..usual!("unique-ids")
+    },
+    Assignment {
+        servers: 5,
+        ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
+        rules: SPREADS,
+        costs: &[Cost::new(Measure::Messages, 0, 1000)],
+        trial: Trial { requests: 8, ending: Ending::Reads, ..Trial::USUAL },
+        ..usual!("broadcast")
+    },
+    Assignment {
+        servers: 25,
+        ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
+        rules: SPREADS,
+        costs: &[Cost::new(Measure::Messages, 0, 10000), Cost::new(Measure::Bytes, 0, 1000000), Cost::new(Measure::SpreadMs, 0, 2000)],
+        trial: Trial { requests: 6, calm_requests: 80, ending: Ending::Reads, ..Trial::USUAL },
+        ..usual!("cheap-broadcast")
+    },
+    Assignment {
+        ops: &[Op::Add, Op::Add, Op::Add, Op::Add, Op::Read],
+        retry: Retry::Never,
+        rules: &[&rules::ANSWERS_ALONE, &rules::CONVERGES],
+        costs: &[Cost::new(Measure::Bytes, 0, 1000000)],
+        trial: Trial { requests: 10, calm_requests: 60, ending: Ending::Reads, ..Trial::USUAL },
+        ..usual!("counter")
+    },
+    Assignment {
+        servers: 5,
+        clients: 1,
+        rules: &[&rules::ONE_LEADER, &rules::LEADER_STAYS],
+        costs: &[Cost::new(Measure::LeaderlessMs, 0, 500)],
+        trial: Trial { faults_ms: 3_000, minority_fails: true, ending: Ending::Wait, ..Trial::USUAL },
+        ..usual!("election")
+    },
+    Assignment {
+        clients: 3,
+        ops: &[Op::Write, Op::Read, Op::Read, Op::Write, Op::Read],
+        retry: Retry::Never,
+        rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::LINEARIZABLE],
+        costs: &[Cost::new(Measure::RequestMs, 0, 1000)],
+        trial: Trial { requests: 30, clocks_jump: true, minority_fails: true, ..Trial::USUAL },
+        ..usual!("register")
+    },
+    Assignment {
+        servers: 4,
+        clients: 1,
+        ops: &[Op::Commit],
+        rules: &[&rules::ANSWERS, &rules::DECIDE_ALIKE, &rules::EVERY_YES, &rules::ALL_DECIDE],
+        costs: &[Cost::new(Measure::Messages, 0, 10000)],
+        trial: Trial { requests: 6, ending: Ending::LateRequest, ..Trial::USUAL },
+        ..usual!("commit")
+    },
+    Assignment {
+        clients: 3,
+        ops: &[Op::Propose],
+        retry: Retry::Next,
+        rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::AGREEMENT, &rules::PROPOSED],
+        costs: &[Cost::new(Measure::RequestMs, 0, 1000)],
+        trial: Trial { faults_ms: 1_000, requests: 6, calm_requests: 1, minority_fails: true, ..Trial::USUAL },
+        ..usual!("paxos")
+    },
+    Assignment {
+        clients: 3,
+        ops: &[Op::Add, Op::Read, Op::Add, Op::Add, Op::Read],
+        retry: Retry::Leader,
+        rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::ONE_LEADER, &rules::ONE_REQUEST, &rules::LINEARIZABLE],
+        costs: &[Cost::new(Measure::Messages, 0, 10000)],
+        trial: Trial { faults_ms: 3_000, requests: 20, minority_fails: true, ..Trial::USUAL },
+        ..usual!("raft")
+    },
+];

@@ -1,0 +1,217 @@
+//! What a program costs in a run without faults.
+
+use crate::assignment::Assignment;
+use crate::json;
+use crate::protocol::{Ask, Message, Note, Op, Workshop};
+use engine::i18n::{Text, text};
+use engine::sim::{Micros, NodeId, Record, What, World};
+
+/// How often the spreading of a value is looked at.
+const PROBE_EVERY: Micros = Micros::from_ms(25);
+/// Disks are read after so many steps at most, since each reading costs a copy of the node.
+const READINGS_MAX: u32 = 1_000;
+
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Measure {
+    Messages,
+    Bytes,
+    DiskBytes,
+    DiskWrites,
+    RequestMs,
+    LeaderlessMs,
+    SpreadMs,
+}
+
+/// A cost of an assignment.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Cost {
+    pub(crate) measure: Measure,
+    /// What the reference solution takes.
+    pub reference: u32,
+    /// A program that takes more fails.
+    pub limit: u32,
+}
+
+impl Cost {
+    pub(crate) const fn new(measure: Measure, reference: u32, limit: u32) -> Self {
+        Self {
+            measure,
+            reference,
+            limit,
+        }
+    }
+
+    /// Its name in JSON.
+    pub fn id(&self) -> &'static str {
+        match self.measure {
+            Measure::Messages => "messages",
+            Measure::Bytes => "bytes",
+            Measure::DiskBytes => "disk-bytes",
+            Measure::DiskWrites => "disk-writes",
+            Measure::RequestMs => "request-ms",
+            Measure::LeaderlessMs => "leaderless-ms",
+            Measure::SpreadMs => "spread-ms",
+        }
+    }
+
+    /// What is measured.
+    pub fn label(&self, assignment: &Assignment) -> Text {
+        let count = assignment.trial.calm_requests;
+        match self.measure {
+            Measure::Messages => text!(
+                "Messages between servers, for {count} requests",
+                "{count} 个请求所需的服务器间消息数"
+            ),
+            Measure::Bytes => text!(
+                "Bytes between servers, for {count} requests",
+                "{count} 个请求所需的服务器间字节数"
+            ),
+            Measure::DiskBytes => text!(
+                "Bytes on disk after {count} requests",
+                "{count} 个请求之后磁盘上的字节数"
+            ),
+            Measure::DiskWrites => text!(
+                "Disk writes for {count} requests",
+                "{count} 个请求所需的写盘次数"
+            ),
+            Measure::RequestMs => Text::new("Milliseconds a request", "每个请求的毫秒数"),
+            Measure::LeaderlessMs => Text::new(
+                "Milliseconds until there is a leader",
+                "选出领导者所需的毫秒数",
+            ),
+            Measure::SpreadMs => Text::new(
+                "Milliseconds until every server has a value",
+                "一个值传到所有服务器所需的毫秒数",
+            ),
+        }
+    }
+
+    /// A time depends on luck, so it is the mean of several runs.
+    pub(crate) fn runs(&self) -> u32 {
+        match self.measure {
+            Measure::LeaderlessMs | Measure::RequestMs => 5,
+            _ => 1,
+        }
+    }
+}
+
+/// Watches a run.
+#[derive(Default)]
+pub(crate) struct Meter {
+    messages: u64,
+    bytes: u64,
+    disks: Vec<String>,
+    disk_writes: u64,
+    readings: u32,
+    /// The sum of the times of answers, less that of their requests.
+    waited_us: i64,
+    requests: i64,
+    leader_at: Option<Micros>,
+    /// The first value that is broadcast: when, and how many servers in a row are known to have it.
+    spreading: Option<(i64, Micros, u16)>,
+    probed_at: Micros,
+}
+
+impl Meter {
+    pub fn observe(&mut self, world: &World<Workshop>, records: &[Record<Workshop>]) {
+        for record in records {
+            match &record.what {
+                What::Sent { payload, .. } => {
+                    if let Message::Peer(_, json) = &**payload {
+                        self.messages += 1;
+                        self.bytes += json.len() as u64;
+                    }
+                }
+                What::Invoked { request, .. } => {
+                    self.requests += 1;
+                    self.waited_us -= record.at.0 as i64;
+                    if request.op == Op::Broadcast {
+                        self.spreading
+                            .get_or_insert((request.value.into(), record.at, 0));
+                    }
+                }
+                What::Replied { .. } => self.waited_us += record.at.0 as i64,
+                What::Noted {
+                    note: Note::Announced(kind, _),
+                    ..
+                } if kind == "leader" => {
+                    self.leader_at.get_or_insert(record.at);
+                }
+                _ => {}
+            }
+        }
+        let is_wanted = |measure| {
+            world
+                .protocol()
+                .assignment
+                .costs
+                .iter()
+                .any(|cost| cost.measure == measure)
+        };
+        if is_wanted(Measure::DiskWrites) {
+            self.read_disk(world, records[0].node());
+        }
+        if is_wanted(Measure::SpreadMs) {
+            self.probe(world);
+        }
+    }
+
+    fn read_disk(&mut self, world: &World<Workshop>, id: Option<NodeId>) {
+        self.disks
+            .resize(world.protocol().assignment.servers.into(), String::new());
+        let Some((known, id)) = id.and_then(|id| Some((self.disks.get_mut(id.index())?, id)))
+        else {
+            return;
+        };
+        self.readings += 1;
+        let disk = (self.readings <= READINGS_MAX)
+            .then(|| world.slots()[id.index()].disk.stored.disk_text());
+        self.disk_writes += u64::from(disk.as_ref() != Some(known));
+        *known = disk.unwrap_or_default();
+    }
+
+    fn probe(&mut self, world: &World<Workshop>) {
+        let servers = world.protocol().assignment.servers;
+        let is_due = world.now() >= self.probed_at + PROBE_EVERY;
+        let Some((value, _, reached)) = self
+            .spreading
+            .as_mut()
+            .filter(|it| is_due && it.2 < servers)
+        else {
+            return;
+        };
+        self.probed_at = world.now();
+        let has_it = |server: u16| {
+            let read = Ask {
+                op: Op::Read,
+                value: 0,
+                server,
+            };
+            let answer = world.slots()[usize::from(server)].disk.stored.answer(read);
+            answer
+                .and_then(|answer| json::wholes(&answer))
+                .is_some_and(|values| values.contains(value))
+        };
+        while *reached < servers && has_it(*reached) {
+            *reached += 1;
+        }
+    }
+
+    /// The cost, once the run has ended.
+    pub fn read(&self, measure: Measure, world: &World<Workshop>) -> u64 {
+        match measure {
+            Measure::Messages => self.messages,
+            Measure::Bytes => self.bytes,
+            Measure::DiskBytes => world.slots()[0].disk.stored.disk_text().len() as u64,
+            Measure::DiskWrites => self.disk_writes,
+            Measure::RequestMs => {
+                self.waited_us.max(0) as u64 / self.requests.max(1) as u64 / 1_000
+            }
+            Measure::LeaderlessMs => self.leader_at.unwrap_or(world.now()).as_ms(),
+            Measure::SpreadMs => self
+                .spreading
+                .map_or(0, |(_, since, _)| self.probed_at.since(since).as_ms()),
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! How a program fails by itself, and the words for it.
+
+use crate::effects::{BYTES_MAX, COUNT_MAX, NAME_CHARS_MAX, traceback};
+use crate::json::cut;
+use crate::protocol::TIMERS_MAX;
+use engine::i18n::{Text, text};
+use python::{Done, Stop};
+use serde::Serialize;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+pub enum Error {
+    /// An exception: its line in the program, and Python's own words.
+    Raised(Option<u32>, String),
+    Endless(Option<u32>),
+    TooDeep(Option<u32>),
+    Unavailable(Option<u32>),
+    Broken,
+    /// This call was given something that JSON cannot hold.
+    NotJson(String),
+    NoRequest,
+    LongName,
+    TooMuch,
+    TooManyTimers,
+    Damaged,
+}
+
+impl Error {
+    /// The error with which a call ended.
+    pub fn of(done: &Done) -> Option<Self> {
+        let traceback = traceback(&done.text);
+        let line = traceback.and_then(|text| {
+            let (_, rest) = text.rsplit_once("File \"node.py\", line ")?;
+            leading_number(rest)
+        });
+        Some(match done.stop {
+            Some(Stop::Fuel) => Self::Endless(line),
+            Some(Stop::Depth) => Self::TooDeep(line),
+            Some(Stop::Unavailable) => Self::Unavailable(line),
+            Some(_) => Self::Broken,
+            None => {
+                let is_frame = |it: &&str| it.starts_with("Traceback") || it.starts_with("  File ");
+                let words = traceback?.lines().find(|line| !is_frame(line));
+                Self::Raised(line, cut(words.unwrap_or_default(), 200))
+            }
+        })
+    }
+
+    /// What went wrong at a node, with the line and a hint where there are any.
+    pub fn words(&self, node: &str, source: &str) -> Text {
+        let line = match *self {
+            Self::Raised(line, _) | Self::Endless(line) => line,
+            Self::TooDeep(line) | Self::Unavailable(line) => line,
+            _ => None,
+        };
+        let code = line.and_then(|line| source.lines().nth((line as usize).checked_sub(1)?));
+        let Text { en, zh } = self.what(code.unwrap_or_default());
+        match line.filter(|_| code.is_some()) {
+            Some(line) => Text::made(
+                format!("{node}, line {line}: {en}"),
+                format!("{node}，第 {line} 行：{zh}"),
+            ),
+            None => Text::made(format!("{node}: {en}"), format!("{node}：{zh}")),
+        }
+    }
+
+    fn what(&self, code: &str) -> Text {
+        match self {
+            Self::Raised(_, words) => match hint(words, code) {
+                Some(Text { en, zh }) => {
+                    Text::made(format!("{words}. {en}"), format!("{words}。{zh}"))
+                }
+                None => Text::same(words.clone()),
+            },
+            Self::Endless(_) => Text::new(
+                "The handler did not end. A handler cannot wait: set a timer, and return.",
+                "处理函数没有结束。处理函数不能等待：请设置定时器，然后返回。",
+            ),
+            Self::TooDeep(_) => TOO_DEEP.clone(),
+            Self::Unavailable(_) => Text::new(
+                "A node has no real clock and no browser. Use now() and set_timer().",
+                "节点没有真实的时钟，也无法访问浏览器。请使用 now() 和 set_timer()。",
+            ),
+            Self::Broken => Text::new(
+                "Python broke down. Its memory is full or damaged.",
+                "Python 无法继续运行：内存已满或已损坏。",
+            ),
+            Self::NotJson(call) => text!(
+                "{call} was given something that is not JSON. Turn a set into a list first.",
+                "{call} 的参数无法写成 JSON。请先把集合转成列表。"
+            ),
+            Self::NoRequest => Text::new(
+                "reply(…) was given a request that no client made.",
+                "reply(…) 收到的请求不是客户端发出的。",
+            ),
+            Self::LongName => text!(
+                "A type or a timer's name has more than {NAME_CHARS_MAX} characters.",
+                "消息类型或定时器名称超过了 {NAME_CHARS_MAX} 个字符。"
+            ),
+            Self::TooMuch => text!(
+                "One handler sent, printed or set more than {COUNT_MAX} things, or more than {0} KB.",
+                "一个处理函数发送、打印或设置的内容超过了 {COUNT_MAX} 项或 {0} KB。",
+                BYTES_MAX / 1000
+            ),
+            Self::TooManyTimers => text!(
+                "More than {TIMERS_MAX} timers are set at once.",
+                "同时设置的定时器超过了 {TIMERS_MAX} 个。"
+            ),
+            Self::Damaged => Text::new("The node's output is damaged.", "节点的输出已损坏。"),
+        }
+    }
+}
+
+fn leading_number(text: &str) -> Option<u32> {
+    text.split(|it: char| !it.is_ascii_digit())
+        .next()?
+        .parse()
+        .ok()
+}
+
+/// The line of the program that the words of a violated property name.
+pub fn line_of(why: &Text) -> Option<u32> {
+    let (place, _) = why.en.split_once(':')?;
+    leading_number(place.split_once(", line ")?.1)
+}
+
+static TOO_DEEP: Text = Text::new(
+    "Calls are nested too deeply. Use a loop.",
+    "调用嵌套太深。请改用循环。",
+);
+
+/// Each hint after the words of the exceptions that it is for.
+#[rustfmt::skip]
+static HINTS: [(&str, Text); 12] = [
+    ("IndentationError", Text::new("Indent the lines of a block alike, by four spaces.", "同一代码块的各行缩进要一致，每层四个空格。")),
+    ("'Disk' object has no attribute", Text::new("Give it a first value in on_first_start().", "请在 on_first_start() 里给它一个初始值。")),
+    ("'Node' object has no attribute", Text::new("A crash empties node. Give it a value in on_start().", "崩溃会清空 node。请在 on_start() 里给它赋值。")),
+    ("'dict' object has no attribute", Text::new("A message or a request is a dict: write msg[\"type\"].", "消息和请求都是字典，请写成 msg[\"type\"]。")),
+    ("KeyError", Text::new("The dict lacks this key. In a message, every key arrives as a str.", "字典里没有这个键。消息里的键在到达时都会变成字符串。")),
+    ("local variable referenced before", Text::new("Keep what outlasts a handler in node or disk.", "需要跨处理函数保留的数据，请放进 node 或 disk。")),
+    ("ImportError", Text::new("This Python lacks that. It has random, math, json, heapq and collections.", "这里的 Python 没有它。可用的有 random、math、json、heapq 和 collections。")),
+    (" cannot hold a ", Text::new("A disk holds numbers, texts, lists, tuples, sets and dicts.", "磁盘只能保存数字、字符串、列表、元组、集合和字典。")),
+    ("positional arguments but", Text::new("Count the arguments. A message's fields need names: send(to, \"ask\", term=1).", "请核对参数个数。消息的字段要写出名字：send(to, \"ask\", term=1)。")),
+    ("MemoryError", Text::new("A node has about 600 KB. Garbage is collected only between handlers.", "每个节点约有 600 KB 内存，而且只在两次处理之间回收。")),
+    ("OSError", Text::new("A node has no files. Use disk.", "节点没有文件，请使用 disk。")),
+    ("unsupported type for __hash__", Text::new("A list is no member of a set. A tuple in a message arrives as a list.", "列表不能放进集合。消息里的元组在到达时会变成列表。")),
+];
+
+fn hint(words: &str, code: &str) -> Option<Text> {
+    if code.contains([
+        '：', '（', '）', '，', '；', '“', '”', '‘', '’', '【', '】', '\u{3000}',
+    ]) && (words.starts_with("SyntaxError") || words.starts_with("NameError"))
+    {
+        return Some(Text::new(
+            "This line has full-width punctuation. Use ASCII.",
+            "这一行有全角标点，请改用半角。",
+        ));
+    }
+    if words.starts_with("SyntaxError") {
+        return Some(syntax_hint(
+            code.split('#').next().unwrap_or_default().trim(),
+        ));
+    }
+    if words.contains("recursion depth") || words.contains("pystack exhausted") {
+        return Some(TOO_DEEP.clone());
+    }
+    let found = HINTS.iter().find(|(of, _)| words.contains(of));
+    found.map(|(_, hint)| hint.clone())
+}
+
+fn syntax_hint(code: &str) -> Text {
+    let first = code.split([' ', '(', ':']).next().unwrap_or_default();
+    let is_condition = matches!(first, "if" | "elif" | "while");
+    let opens =
+        is_condition || matches!(first, "def" | "for" | "else" | "try" | "except" | "class");
+    match () {
+        () if opens && !code.contains(':') => Text::new(
+            "This line needs a colon at its end.",
+            "这一行的末尾缺少冒号。",
+        ),
+        () if is_condition && code.contains(" = ") => {
+            Text::new("Compare with ==, not with =.", "比较要用 ==，不是 =。")
+        }
+        () if first == "match" => Text::new(
+            "This Python has no match. Use if and elif.",
+            "这里的 Python 没有 match，请使用 if 和 elif。",
+        ),
+        () if code.contains("[*") || code.contains("{**") => Text::new(
+            "This Python has no [*a] or {**a}. Use list(a) and dict(a).",
+            "这里的 Python 不支持 [*a] 和 {**a}，请使用 list(a) 和 dict(a)。",
+        ),
+        () => Text::new(
+            "Check the brackets and quotes here and in the line before.",
+            "请检查这一行和上一行的括号与引号。",
+        ),
+    }
+}

@@ -1,0 +1,91 @@
+//! A student's program: its source, and the interpreter that has compiled it.
+
+use crate::error::Error;
+use engine::i18n::{Lang, say};
+use python::{Call, Op, Python, Runtime};
+use std::rc::Rc;
+
+/// The longest source.
+pub const SOURCE_BYTES_MAX: usize = 40_000;
+const COMPILE_FUEL: u32 = 20_000_000;
+
+/// Why a text is no program.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum SourceError {
+    /// It has this many bytes.
+    TooLong(usize),
+    /// It has a zero byte.
+    NotText,
+}
+
+impl SourceError {
+    /// The cause, in a sentence.
+    pub fn words(self, lang: Lang) -> String {
+        match self {
+            Self::TooLong(bytes) => say!(
+                lang,
+                "The program has {bytes} bytes. The limit is {SOURCE_BYTES_MAX}.",
+                "程序有 {bytes} 字节，上限是 {SOURCE_BYTES_MAX} 字节。"
+            ),
+            Self::NotText => say!(lang, "The program is not plain text.", "程序不是纯文本。"),
+        }
+    }
+}
+
+/// A source without what editors and web pages add: a byte order mark, other line ends, no-break spaces.
+pub fn clean_source(text: &str) -> Result<String, SourceError> {
+    let text = text.trim_start_matches('\u{feff}');
+    let text = text
+        .replace("\r\n", "\n")
+        .replace('\r', "\n")
+        .replace('\u{a0}', " ");
+    match text.len() {
+        _ if text.contains('\0') => Err(SourceError::NotText),
+        bytes if bytes > SOURCE_BYTES_MAX => Err(SourceError::TooLong(bytes)),
+        _ => Ok(text),
+    }
+}
+
+/// A program. One that does not compile fails when its first node starts.
+#[derive(Clone)]
+pub struct Program {
+    source: Rc<str>,
+    pub(crate) compiled: Rc<Result<Python, Error>>,
+    pub(crate) runtime: Option<Rc<Runtime>>,
+}
+
+impl Program {
+    /// Compiles a source in a copy of an interpreter that has only just started.
+    pub fn new(python: &Python, source: &str) -> Result<Self, SourceError> {
+        let (source, mut python) = (clean_source(source)?, python.clone());
+        let done = python.call(Call::new(Op::Compile, &source), COMPILE_FUEL);
+        let runtime = Some(python.runtime());
+        let compiled = Error::of(&done).map_or_else(|| Ok(python.resting()), Err);
+        Ok(Self {
+            source: source.into(),
+            compiled: Rc::new(compiled),
+            runtime,
+        })
+    }
+
+    /// The program of a run that was given none.
+    pub(crate) fn missing() -> Self {
+        Self {
+            source: "".into(),
+            compiled: Rc::new(Err(Error::Broken)),
+            runtime: None,
+        }
+    }
+
+    /// Its source, as [`clean_source`] gives it.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+}
+
+impl core::fmt::Debug for Program {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        out.write_str("Program")
+    }
+}

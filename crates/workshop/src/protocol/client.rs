@@ -1,0 +1,140 @@
+//! A client. It makes one request at a time, and numbers them from one.
+
+use super::{Ask, Disk, Message, Op, Timer, Workshop};
+use crate::assignment::Retry;
+use engine::sim::{Cx, Micros, NodeId};
+
+/// How long a client waits before it asks again.
+const RESEND_AFTER: Micros = Micros::from_ms(200);
+/// How long one waits that never asks again.
+pub const PATIENCE: Micros = Micros::from_s(1);
+/// The most requests of one client in a run. It bounds the work of the checks.
+const REQUESTS_MAX: u32 = 60;
+/// How many a busy client makes of its own accord.
+const OWN_REQUESTS: u32 = 10;
+/// How often a client without requests looks on. Its steps let deadlines be noticed.
+const LOOK_EVERY: Micros = Micros::from_ms(500);
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Client {
+    waiting: Vec<Ask>,
+    /// The request that is not answered yet, with its number.
+    pub open: Option<(u32, Ask)>,
+    /// The request before it, with its answer.
+    pub last: Option<(Ask, Option<String>)>,
+    /// The server that answered last.
+    known: Option<u16>,
+}
+
+impl Client {
+    pub fn boot(workshop: &Workshop, cx: &mut Cx<Workshop>) -> Self {
+        let place = cx.me().0 - workshop.assignment.servers;
+        if workshop.assignment.ops.is_empty() {
+            cx.arm(Timer::Next, LOOK_EVERY);
+        } else if workshop.is_busy {
+            cx.arm(Timer::Next, Micros::from_ms(10 + 60 * u64::from(place)));
+        }
+        Self::default()
+    }
+
+    pub fn is_idle(&self) -> bool {
+        self.open.is_none() && self.waiting.is_empty()
+    }
+
+    pub fn on_request(
+        &mut self,
+        workshop: &Workshop,
+        disk: &mut Disk,
+        ask: Ask,
+        cx: &mut Cx<Workshop>,
+    ) {
+        let assignment = workshop.assignment;
+        // A link can ask for anything.
+        let is_sound = assignment.ops.contains(&ask.op)
+            && ask.server < assignment.servers
+            && (ask.op != Op::Add || (-9..=9).contains(&ask.value));
+        if is_sound && disk.requests + (self.waiting.len() as u32) < REQUESTS_MAX {
+            self.waiting.push(ask);
+            self.go_on(workshop, disk, cx);
+        }
+    }
+
+    pub fn go_on(&mut self, workshop: &Workshop, disk: &mut Disk, cx: &mut Cx<Workshop>) {
+        let assignment = workshop.assignment;
+        if assignment.ops.is_empty() {
+            return cx.arm(Timer::Next, LOOK_EVERY);
+        }
+        let mut ask = match self.open {
+            None if !self.waiting.is_empty() => self.waiting.remove(0),
+            None if workshop.is_busy && disk.requests < OWN_REQUESTS => {
+                let place = u32::from(cx.me().0 - assignment.servers);
+                let count = disk.requests * u32::from(assignment.clients) + place;
+                assignment.ask(count, cx.random())
+            }
+            _ => return,
+        };
+        if assignment.retry == Retry::Leader {
+            ask.server = self.known.unwrap_or(ask.server);
+        }
+        disk.requests += 1;
+        self.open = Some((disk.requests, ask));
+        cx.invoke(disk.requests.into(), ask);
+        self.send(workshop, cx);
+    }
+
+    fn send(&self, workshop: &Workshop, cx: &mut Cx<Workshop>) {
+        if let Some((number, ask)) = self.open {
+            cx.send(NodeId(ask.server), Message::Ask(number, ask));
+            let is_once = workshop.assignment.retry == Retry::Never;
+            cx.arm(
+                Timer::Timeout,
+                if is_once { PATIENCE } else { RESEND_AFTER },
+            );
+        }
+    }
+
+    pub fn on_timeout(&mut self, workshop: &Workshop, cx: &mut Cx<Workshop>) {
+        match (workshop.assignment.retry, &mut self.open) {
+            (Retry::Never, _) => return self.finish(workshop, None, cx),
+            (Retry::Next | Retry::Leader, Some((_, ask))) => {
+                ask.server = (ask.server + 1) % workshop.assignment.servers;
+            }
+            _ => {}
+        }
+        self.send(workshop, cx);
+    }
+
+    pub fn on_message(
+        &mut self,
+        workshop: &Workshop,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Cx<Workshop>,
+    ) {
+        if let Message::Answer(number, value) = message
+            && self.open.is_some_and(|(open, _)| open == *number)
+        {
+            self.known = Some(from.0);
+            cx.disarm(Timer::Timeout);
+            self.finish(workshop, Some(value.clone()), cx);
+        }
+    }
+
+    fn finish(&mut self, workshop: &Workshop, answer: Option<String>, cx: &mut Cx<Workshop>) {
+        let Some((number, ask)) = self.open.take() else {
+            return;
+        };
+        match &answer {
+            Some(value) => cx.reply(number.into(), value.clone()),
+            None => cx.give_up(number.into()),
+        }
+        self.last = Some((ask, answer));
+        // In a step of its own, so that the history has this answer before the next request.
+        if !self.waiting.is_empty() {
+            cx.arm(Timer::Next, Micros::from_ms(1));
+        } else if workshop.is_busy {
+            let pause = cx.random().span(Micros::from_ms(60), Micros::from_ms(200));
+            cx.arm(Timer::Next, pause);
+        }
+    }
+}

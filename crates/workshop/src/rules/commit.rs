@@ -1,0 +1,153 @@
+//! Atomic commit. S1 coordinates, and the other servers take part.
+
+use super::{Memory, Rule, Step};
+use crate::json;
+use crate::protocol::Op;
+use engine::i18n::{Text, text};
+use engine::sim::{Micros, NodeId};
+
+const YES: &str = "true";
+const NO: &str = "false";
+
+/// The announcements of this type about transactions that were asked for: the node, the number, and a truth.
+fn told<'a>(
+    step: &'a Step<'_>,
+    kind: &'static str,
+    field: &str,
+) -> Result<Vec<(NodeId, i64, &'a str)>, Text> {
+    let mut all = Vec::new();
+    for (node, fields) in step.announced(kind) {
+        let txn = step.whole(node, fields, kind, "txn")?;
+        match json::field(fields, field) {
+            Some(truth @ (YES | NO)) if step.was_asked(Op::Commit, txn) => {
+                all.push((node, txn, truth))
+            }
+            Some(YES | NO) => {}
+            _ => {
+                return Err(text!(
+                    "{0} announced “{kind}” without {field}=True or {field}=False.",
+                    "{0} 宣布“{kind}”时没有给出 {field}=True 或 {field}=False。",
+                    step.name(node)
+                ));
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// The decisions of a step, and what a client was told.
+fn decisions<'a>(step: &'a Step<'_>) -> Result<Vec<(NodeId, i64, &'a str)>, Text> {
+    static A_TRUTH: Text = Text::new("True or False", " True 或 False");
+    let mut all = told(step, "decided", "commit")?;
+    match step.answered(Op::Commit) {
+        Some((ended, truth @ (YES | NO))) => {
+            all.push((ended.client, ended.ask.value.into(), truth))
+        }
+        Some((ended, other)) => return Err(step.misshapen(ended, other, &A_TRUTH)),
+        None => {}
+    }
+    Ok(all)
+}
+
+/// Remembers each node's first answer from `can_commit`.
+fn keep_votes(votes: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    for (node, txn, truth) in told(step, "can_commit", "yes")? {
+        votes
+            .entry((txn, node.0))
+            .or_insert_with(|| step.keep(node, truth));
+    }
+    Ok(())
+}
+
+pub static DECIDE_ALIKE: Rule = Rule {
+    id: "decide-alike",
+    name: Text::new("All decide alike", "决定一致"),
+    claim: Text::new(
+        "No transaction is both committed and aborted.",
+        "任何事务都不会既提交又中止。",
+    ),
+    judge: |decided, step| {
+        for (node, txn, truth) in decisions(step)? {
+            let first = decided
+                .entry((txn, 0))
+                .or_insert_with(|| step.keep(node, truth));
+            if first.text != truth {
+                let (one, other) = if truth == YES {
+                    (node, first.node)
+                } else {
+                    (first.node, node)
+                };
+                return Err(text!(
+                    "Transaction {txn} is committed for {0}, and aborted for {1}.",
+                    "事务 {txn} 在 {0} 看来已提交，在 {1} 看来却已中止。",
+                    step.name(one),
+                    step.name(other)
+                ));
+            }
+        }
+        Ok(())
+    },
+};
+
+pub static EVERY_YES: Rule = Rule {
+    id: "every-yes",
+    name: Text::new("Commit needs every yes", "全部同意才能提交"),
+    claim: Text::new(
+        "A commit needs a yes from every participant. An abort needs a no, or a fault.",
+        "提交需要每个参与者都同意。中止需要有人拒绝，或者发生过故障。",
+    ),
+    judge: |votes, step| {
+        keep_votes(votes, step)?;
+        for (node, txn, truth) in decisions(step)? {
+            let vote = |id: u16| votes.get(&(txn, id)).map(|kept| &*kept.text);
+            let mut participants = 1..step.world.protocol().assignment.servers;
+            let name = step.name(node);
+            if truth == YES
+                && let Some(other) = participants.find(|id| vote(*id) != Some(YES))
+            {
+                return Err(text!(
+                    "Transaction {txn} is committed for {name}, without a yes from can_commit at S{0}.",
+                    "事务 {txn} 在 {name} 看来已提交，但 S{0} 的 can_commit 没有同意。",
+                    other + 1
+                ));
+            }
+            if truth == NO
+                && step.calm_since == Some(Micros::ZERO)
+                && participants.all(|id| vote(id) != Some(NO))
+            {
+                return Err(text!(
+                    "Transaction {txn} is aborted for {name}, although nothing failed and nobody said no.",
+                    "事务 {txn} 在 {name} 看来已中止，但既没有故障，也没有人拒绝。"
+                ));
+            }
+        }
+        Ok(())
+    },
+};
+
+pub static ALL_DECIDE: Rule = Rule {
+    id: "all-decide",
+    name: Text::new("All decide", "最终都有决定"),
+    claim: Text::new(
+        "A participant that said yes has decided 3 s after faults have ended.",
+        "故障结束 3 秒后，表示过同意的参与者都已作出决定。",
+    ),
+    judge: |waiting, step| {
+        keep_votes(waiting, step)?;
+        for (node, txn, _) in told(step, "decided", "commit")? {
+            waiting.insert((txn, node.0), step.keep(node, ""));
+        }
+        let is_late = |at| step.deadline(at).is_some_and(|at| step.world.now() > at);
+        match waiting
+            .iter()
+            .find(|(_, kept)| kept.text == YES && is_late(kept.at))
+        {
+            Some(((txn, _), kept)) => Err(text!(
+                "{0} said yes to transaction {txn}, and has not decided after 3 s on a sound network.",
+                "{0} 同意了事务 {txn}，但网络正常 3 秒后仍未作出决定。",
+                step.name(kept.node)
+            )),
+            None => Ok(()),
+        }
+    },
+};

@@ -1,0 +1,287 @@
+//! What clients may be told: of a number, of ids, of broadcast values.
+
+use super::{A_NUMBER, Exchange, Memory, Rule, Step};
+use crate::json;
+use crate::protocol::{Message, Op};
+use engine::checks::linearizable::{self, Answer, Model, Operation, Verdict};
+use engine::i18n::{Text, text};
+
+/// A history that takes the search longer counts as linearizable.
+const CONFIGURATIONS_MAX: u64 = 20_000;
+
+pub static LINEARIZABLE: Rule = Rule {
+    id: "linearizable",
+    name: Text::new("Each request takes effect once", "每个请求只生效一次"),
+    claim: Text::new(
+        "The answers fit one order of the requests, each taking effect before its answer (linearizability).",
+        "所有回答都符合请求的某一种先后顺序，且每个请求在得到回答之前生效（线性一致性）。",
+    ),
+    judge: is_linearizable,
+};
+
+/// A number that begins at zero. A request adds to it or overwrites it; a read adds nothing.
+#[derive(Clone, Debug)]
+struct Number;
+
+impl Model for Number {
+    /// Whether it overwrites, and its value.
+    type Input = (bool, i64);
+    type Output = i64;
+    type State = i64;
+
+    fn start(&self) -> i64 {
+        0
+    }
+
+    fn apply(&self, state: &i64, &(overwrites, value): &(bool, i64)) -> Option<(i64, i64)> {
+        let next = if overwrites { value } else { state + value };
+        Some((next, next))
+    }
+
+    fn observes(&self, input: &(bool, i64), _: &i64) -> bool {
+        *input == (false, 0)
+    }
+}
+
+fn operation(exchange: &Exchange) -> Operation<Number> {
+    let (op, value) = (exchange.ask.op, i64::from(exchange.ask.value));
+    let answer = || {
+        let (at, answer) = (exchange.ended?.1.into(), exchange.answer.as_deref()?);
+        let output = if op == Op::Write {
+            value
+        } else {
+            json::whole(answer)?
+        };
+        Some(Answer { at, output })
+    };
+    Operation {
+        client: exchange.client.0.into(),
+        called: exchange.asked.1.into(),
+        input: (op == Op::Write, if op == Op::Read { 0 } else { value }),
+        answer: answer(),
+    }
+}
+
+fn is_linearizable(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    let Some((ended, answer)) = step.answered(Op::Add).or(step.answered(Op::Read)) else {
+        return Ok(());
+    };
+    let answer = json::whole(answer).ok_or_else(|| step.misshapen(ended, answer, &A_NUMBER))?;
+    let history: Vec<_> = step.history.iter().map(operation).collect();
+    let Verdict::Not(_) = linearizable::check(&Number, &history, CONFIGURATIONS_MAX).verdict else {
+        return Ok(());
+    };
+    let (client, ask) = (step.name(ended.client), ended.ask);
+    let others = step
+        .history
+        .iter()
+        .rev()
+        .filter(|it| it.asked != ended.asked);
+    let mut others: Vec<String> = others.take(5).map(|it| told(step, it)).collect();
+    others.reverse();
+    let mut words = text!(
+        "{client} got {answer} for “{ask}”. That fits no order in which each request takes effect once.",
+        "{client} 的请求“{ask}”得到了 {answer}。只要每个请求只生效一次，任何顺序都得不出这个结果。"
+    );
+    if !others.is_empty() {
+        *words.en.to_mut() += &format!(" The last other requests: {}.", others.join("; "));
+        *words.zh.to_mut() += &format!("最近的其他请求：{}。", others.join("；"));
+    }
+    Err(words)
+}
+
+/// A request with its answer, in any language.
+fn told(step: &Step<'_>, exchange: &Exchange) -> String {
+    let (client, ask) = (step.name(exchange.client), exchange.ask);
+    match &exchange.answer {
+        Some(_) if ask.op == Op::Write => format!("{client} {ask}"),
+        Some(answer) => format!("{client} {ask} → {}", json::shown(answer, 12)),
+        None => format!("{client} {ask} → ?"),
+    }
+}
+
+pub static UNIQUE: Rule = Rule {
+    id: "unique",
+    name: Text::new("No id twice", "编号不重复"),
+    claim: Text::new(
+        "No two answers carry the same id.",
+        "任何两次回答都不含相同的编号。",
+    ),
+    judge: |given, step| {
+        for (server, _, message) in step.sent() {
+            let Message::Answer(_, id) = message else {
+                continue;
+            };
+            let key = (kit::key_of(&Bytes(id)) as i64, 0);
+            if let Some(first) = given.insert(key, step.keep(server, "")) {
+                return Err(text!(
+                    "{0} gave out the id {1}. {2} gave out the same id at {3}.",
+                    "{0} 发出了编号 {1}，而 {2} 在 {3} 已经发出过它。",
+                    step.name(server),
+                    json::shown(id, 40),
+                    step.name(first.node),
+                    first.at
+                ));
+            }
+        }
+        Ok(())
+    },
+};
+
+/// A text that is hashed without its length, whose size differs between targets.
+struct Bytes<'a>(&'a str);
+
+impl core::hash::Hash for Bytes<'_> {
+    fn hash<H: core::hash::Hasher>(&self, hasher: &mut H) {
+        hasher.write(self.0.as_bytes());
+    }
+}
+
+/// The read that was answered in this step, with its values.
+fn values_read<'a>(step: &'a Step<'_>) -> Result<Option<(&'a Exchange, Vec<i64>)>, Text> {
+    static A_LIST: Text = Text::new("a list of whole numbers", "由整数组成的列表");
+    let Some((read, answer)) = step.answered(Op::Read) else {
+        return Ok(None);
+    };
+    let values = json::wholes(answer).ok_or_else(|| step.misshapen(read, answer, &A_LIST))?;
+    Ok(Some((read, values)))
+}
+
+pub static NOT_INVENTED: Rule = Rule {
+    id: "not-invented",
+    name: Text::new("Nothing is invented", "不凭空捏造"),
+    claim: Text::new(
+        "A read gives only values that were broadcast.",
+        "读到的值都是被广播过的。",
+    ),
+    judge: |_, step| {
+        let Some((read, values)) = values_read(step)? else {
+            return Ok(());
+        };
+        match values
+            .iter()
+            .find(|value| !step.was_asked(Op::Broadcast, **value))
+        {
+            Some(value) => Err(text!(
+                "S{0} has the value {value}, which nobody broadcast.",
+                "S{0} 上有值 {value}，但没有人广播过它。",
+                read.ask.server + 1
+            )),
+            None => Ok(()),
+        }
+    },
+};
+
+pub static REACHES_ALL: Rule = Rule {
+    id: "reaches-all",
+    name: Text::new("Reaches all", "传到所有服务器"),
+    claim: Text::new(
+        "Every server has an acknowledged value 3 s after faults have ended.",
+        "故障结束 3 秒后，每台服务器都有已确认的值。",
+    ),
+    judge: |_, step| {
+        let Some((read, values)) = values_read(step)? else {
+            return Ok(());
+        };
+        let is_missing = |it: &&Exchange| {
+            let deadline = it.ended.and_then(|ended| step.deadline(ended.0));
+            it.ask.op == Op::Broadcast
+                && deadline.is_some_and(|at| at <= read.asked.0)
+                && !values.contains(&it.ask.value.into())
+        };
+        match step.history.iter().find(is_missing) {
+            Some(missing) => Err(text!(
+                "S{0} lacks the value {1}, which S{2} acknowledged more than 3 s ago.",
+                "S{0} 缺少值 {1}，而 S{2} 在 3 秒多以前就确认了它。",
+                read.ask.server + 1,
+                missing.ask.value,
+                missing.ask.server + 1
+            )),
+            None => Ok(()),
+        }
+    },
+};
+
+pub static FALLS_SILENT: Rule = Rule {
+    id: "falls-silent",
+    name: Text::new("Falls silent", "最终安静下来"),
+    claim: Text::new(
+        "Servers send each other nothing from 3 s after the last fault and the last broadcast.",
+        "最后一次故障和广播过去 3 秒后，服务器之间不再发送消息。",
+    ),
+    judge: |_, step| {
+        for (from, _, message) in step.sent() {
+            if let Message::Peer(kind, _) = message
+                && step
+                    .settled_after(Op::Broadcast)
+                    .is_some_and(|at| step.world.now() > at)
+            {
+                return Err(text!(
+                    "{0} still sends “{1}”, 3 s after the last fault and the last broadcast.",
+                    "最后一次故障和广播已过去 3 秒，{0} 仍在发送“{1}”。",
+                    step.name(from),
+                    json::cut(kind, 20)
+                ));
+            }
+        }
+        Ok(())
+    },
+};
+
+pub static CONVERGES: Rule = Rule {
+    id: "converges",
+    name: Text::new("Ends at the right sum", "最终得到正确的和"),
+    claim: Text::new(
+        "3 s after the last fault and the last add, all servers give the same sum, with every acknowledged add in it once.",
+        "最后一次故障和累加过去 3 秒后，所有服务器给出相同的和，每次已确认的累加恰好计入一次。",
+    ),
+    judge: converges,
+};
+
+/// Remembers the first sum that was read after each deadline.
+fn converges(sums: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    let Some((read, answer)) = step.answered(Op::Read) else {
+        return Ok(());
+    };
+    let sum = json::whole(answer).ok_or_else(|| step.misshapen(read, answer, &A_NUMBER))?;
+    let Some(settled) = step.settled_after(Op::Add).filter(|at| *at <= read.asked.0) else {
+        return Ok(());
+    };
+    let (mut certain, mut doubtful) = (0, vec![0]);
+    for add in step.history.iter().filter(|it| it.ask.op == Op::Add) {
+        let amount = i64::from(add.ask.value);
+        match add.answer {
+            Some(_) => certain += amount,
+            None => doubtful
+                .clone()
+                .iter()
+                .for_each(|it| kit::add_once(&mut doubtful, it + amount)),
+        }
+    }
+    let server = engine::sim::NodeId(read.ask.server);
+    let name = step.name(server);
+    if !doubtful.iter().any(|more| certain + more == sum) {
+        return Err(match doubtful.len() {
+            1 => text!(
+                "{name} ends at {sum}, but the adds come to {certain}.",
+                "{name} 最终是 {sum}，但各次累加之和是 {certain}。"
+            ),
+            _ => text!(
+                "{name} ends at {sum}. The acknowledged adds come to {certain}, and the unanswered ones do not explain the difference.",
+                "{name} 最终是 {sum}。已确认的累加之和是 {certain}，未得到回答的累加也解释不了这个差值。"
+            ),
+        });
+    }
+    let first = sums
+        .entry((settled.0 as i64, 0))
+        .or_insert_with(|| step.keep(server, answer));
+    match first.text == answer {
+        true => Ok(()),
+        false => Err(text!(
+            "{name} ends at {sum}, but {0} at {1}.",
+            "{name} 最终是 {sum}，而 {0} 是 {1}。",
+            step.name(first.node),
+            first.text
+        )),
+    }
+}

@@ -1,0 +1,251 @@
+//! The properties of the assignments.
+//!
+//! Each is an *always*: progress has a deadline, counted from the end of the last fault. So every failure happens at a
+//! step, and shrinking can remove requests too.
+
+mod commit;
+mod consensus;
+mod data;
+mod progress;
+
+pub use commit::{ALL_DECIDE, DECIDE_ALIKE, EVERY_YES};
+pub use consensus::{AGREEMENT, LEADER_STAYS, ONE_LEADER, ONE_REQUEST, PROPOSED};
+pub use data::{CONVERGES, FALLS_SILENT, LINEARIZABLE, NOT_INVENTED, REACHES_ALL, UNIQUE};
+pub use progress::{ANSWERS, ANSWERS_ALONE, ANSWERS_WITH_MAJORITY, RUNS};
+
+use crate::climate::LATENCY;
+use crate::json;
+use crate::protocol::{Ask, Message, Note, Op, Workshop};
+use engine::checks::{Monitor, Signal, Watch};
+use engine::i18n::{Text, text};
+use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, What, World, Writes};
+use std::collections::BTreeMap;
+
+/// The time that a program has to make progress once faults have ended.
+pub const SETTLE: Micros = Micros::from_s(3);
+
+/// A property.
+#[derive(Debug)]
+pub struct Rule {
+    pub id: &'static str,
+    pub name: Text,
+    pub claim: Text,
+    /// Gives the words for a violation.
+    judge: fn(&mut Memory, &Step<'_>) -> Result<(), Text>,
+}
+
+/// What a rule remembers, under a number and a node of its choice.
+type Memory = BTreeMap<(i64, u16), Kept>;
+
+#[derive(Clone, Hash)]
+struct Kept {
+    node: NodeId,
+    at: Micros,
+    text: String,
+}
+
+/// A client's request.
+#[derive(Clone, Hash)]
+struct Exchange {
+    client: NodeId,
+    ask: Ask,
+    /// Each moment as a time, and as the number of its record.
+    asked: (Micros, u32),
+    ended: Option<(Micros, u32)>,
+    answer: Option<String>,
+}
+
+/// What a rule sees after a step.
+struct Step<'a> {
+    world: &'a World<Workshop>,
+    records: &'a [Record<Workshop>],
+    history: &'a [Exchange],
+    /// The request that ended in this step.
+    ended: Option<&'a Exchange>,
+    /// Since when the network has been sound, and enough nodes have been up. Zero if nothing has ever failed.
+    calm_since: Option<Micros>,
+}
+
+impl Step<'_> {
+    fn name(&self, id: NodeId) -> String {
+        self.world.protocol().name(id)
+    }
+
+    fn keep(&self, node: NodeId, text: &str) -> Kept {
+        let (at, text) = (self.world.now(), text.to_owned());
+        Kept { node, at, text }
+    }
+
+    /// The deadline for something that has been due since this time; `None` while faults last.
+    fn deadline(&self, due: Micros) -> Option<Micros> {
+        Some(self.calm_since?.max(due) + SETTLE)
+    }
+
+    /// The deadline after the last request of this type; `None` while one is open, too.
+    fn settled_after(&self, op: Op) -> Option<Micros> {
+        let mut last = Micros::ZERO;
+        for exchange in self.history.iter().filter(|it| it.ask.op == op) {
+            last = last.max(exchange.ended?.0);
+        }
+        self.deadline(last)
+    }
+
+    fn was_asked(&self, op: Op, value: i64) -> bool {
+        let is_it = |it: &Exchange| it.ask.op == op && i64::from(it.ask.value) == value;
+        self.history.iter().any(is_it)
+    }
+
+    /// The request of this type that was answered in this step, with the answer.
+    fn answered(&self, op: Op) -> Option<(&Exchange, &str)> {
+        let ended = self.ended.filter(|ended| ended.ask.op == op)?;
+        Some((ended, ended.answer.as_deref()?))
+    }
+
+    /// The announcements of this type, each with its fields as JSON.
+    fn announced(&self, of: &'static str) -> impl Iterator<Item = (NodeId, &str)> {
+        kit::notes(self.records).filter_map(move |(node, note)| match note {
+            Note::Announced(kind, fields) if kind == of => Some((node, &**fields)),
+            _ => None,
+        })
+    }
+
+    /// The messages that were sent, each with its sender and its receiver.
+    fn sent(&self) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
+        self.records.iter().filter_map(|record| match &record.what {
+            What::Sent {
+                from, to, payload, ..
+            } => Some((*from, *to, &**payload)),
+            _ => None,
+        })
+    }
+
+    /// The words for an answer of the wrong form.
+    fn misshapen(&self, exchange: &Exchange, answer: &str, wanted: &Text) -> Text {
+        let (client, ask, answer) = (
+            self.name(exchange.client),
+            exchange.ask,
+            json::shown(answer, 40),
+        );
+        Text::made(
+            format!(
+                "{client} got {answer} for “{ask}”. The answer must be {}.",
+                wanted.en
+            ),
+            format!(
+                "{client} 的请求“{ask}”得到了 {answer}。回答必须是{}。",
+                wanted.zh
+            ),
+        )
+    }
+
+    /// A field of an announcement that must be a whole number.
+    fn whole(&self, node: NodeId, fields: &str, kind: &str, field: &str) -> Result<i64, Text> {
+        json::field(fields, field)
+            .and_then(json::whole)
+            .ok_or_else(|| {
+                text!(
+                    "{0} announced “{kind}” without a whole number {field}=.",
+                    "{0} 宣布“{kind}”时没有给出整数 {field}=。",
+                    self.name(node)
+                )
+            })
+    }
+}
+
+static A_NUMBER: Text = Text::new("a whole number", "整数");
+
+#[derive(Clone)]
+struct Judge {
+    rule: &'static Rule,
+    memory: Memory,
+    history: Vec<Exchange>,
+    calm_since: Option<Micros>,
+}
+
+impl core::hash::Hash for Judge {
+    fn hash<H: core::hash::Hasher>(&self, hasher: &mut H) {
+        (&self.memory, &self.history, self.calm_since).hash(hasher);
+    }
+}
+
+impl Rule {
+    pub fn watch(&'static self) -> Watch<Workshop> {
+        let judge = Judge {
+            rule: self,
+            memory: Memory::new(),
+            history: Vec::new(),
+            calm_since: Some(Micros::ZERO),
+        };
+        Watch::always(self.id, self.name.clone(), self.claim.clone(), judge)
+    }
+}
+
+impl Monitor<Workshop> for Judge {
+    fn observe(&mut self, world: &World<Workshop>, records: &[Record<Workshop>]) -> Signal {
+        let mut ended = None;
+        for record in records {
+            let moment = (record.at, record.id.0);
+            match &record.what {
+                What::Input { input, .. } if matches!(**input, Input::Request(..)) => {}
+                What::Input { .. } | What::Spoiled { .. } => {
+                    self.calm_since = is_calm(world).then_some(record.at + Micros(1));
+                }
+                What::Invoked { node, request, .. } => self.history.push(Exchange {
+                    client: *node,
+                    ask: *request,
+                    asked: moment,
+                    ended: None,
+                    answer: None,
+                }),
+                What::Replied { node, reply, .. } => {
+                    ended = self.history.iter().rposition(|it| it.client == *node);
+                    if let Some(exchange) = ended.map(|place| &mut self.history[place]) {
+                        (exchange.ended, exchange.answer) = (Some(moment), reply.clone());
+                    }
+                }
+                _ => {}
+            }
+        }
+        let step = Step {
+            world,
+            records,
+            history: &self.history,
+            ended: ended.map(|place| &self.history[place]),
+            calm_since: self.calm_since,
+        };
+        // An act that the world refused leaves no record.
+        match records.is_empty() {
+            true => Signal::Quiet,
+            false => (self.rule.judge)(&mut self.memory, &step)
+                .map_or_else(Signal::Hit, |()| Signal::Quiet),
+        }
+    }
+}
+
+/// Whether progress is due: nothing is wrong, except for a minority that is down where the assignment allows it.
+fn is_calm(world: &World<Workshop>) -> bool {
+    let (assignment, network) = (world.protocol().assignment, world.network());
+    let link = LinkSettings::with_latency(LATENCY);
+    let mut spare = u16::from(assignment.trial.minority_fails) * ((assignment.servers - 1) / 2);
+    let are_well = world
+        .ids()
+        .zip(world.slots())
+        .all(|(id, slot)| match slot.power {
+            Power::Down(_) if spare > 0 && id.0 < assignment.servers => {
+                spare -= 1;
+                true
+            }
+            Power::Down(_) | Power::Paused(_) => false,
+            Power::Up | Power::Off => {
+                slot.slow == Micros::ZERO
+                    && slot.clock.drift_ppm() == 0
+                    && matches!(slot.writes, Writes::Durable)
+            }
+        });
+    are_well
+        && network.cuts().next().is_none()
+        && network.default_settings() == link
+        && network.special().all(|(.., settings)| settings == link)
+        && world.schedules_running() == 0
+        && world.in_flight().values().all(|flight| !flight.held)
+}

@@ -1,0 +1,145 @@
+//! That a program runs, and that it answers.
+
+use super::{Memory, Rule, SETTLE, Step};
+use crate::climate::DELAY_MAX_MS;
+use crate::protocol::{Message, Node, Note, PATIENCE};
+use engine::i18n::{Text, text};
+use engine::sim::{Micros, NodeId, Power, What};
+
+/// The work that a run may take at once, and for each second of its time. The reference solutions take a fifth.
+const WORK_AT_ONCE: u64 = 1_000_000;
+const WORK_A_SECOND: u64 = 50_000;
+const ALONE_WITHIN: Micros = Micros::from_ms(300);
+
+pub static RUNS: Rule = Rule {
+    id: "runs",
+    name: Text::new("Runs without errors", "运行不出错"),
+    claim: Text::new(
+        "No handler raises an error or exceeds a limit.",
+        "处理函数不抛出异常，也不超出限制。",
+    ),
+    judge: runs,
+};
+
+fn runs(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    let world = step.world;
+    for (node, note) in kit::notes(step.records) {
+        if let Note::Failed(error) = note {
+            return Err(error.words(&step.name(node), world.protocol().program.source()));
+        }
+    }
+    match world.work() > WORK_AT_ONCE + world.now().as_ms() * (WORK_A_SECOND / 1_000) {
+        true => Err(Text::new(
+            "The nodes did too much work. Look for messages that echo for ever, and for timers that are too short.",
+            "节点的工作量过大。请检查是否有消息来回不停，或者定时器间隔太短。",
+        )),
+        false => Ok(()),
+    }
+}
+
+pub static ANSWERS: Rule = Rule {
+    id: "answers",
+    name: Text::new("Answers", "有问必答"),
+    claim: Text::new(
+        "Once faults have ended, a request is answered within 3 s.",
+        "故障结束后，请求在 3 秒内得到回答。",
+    ),
+    judge: answers,
+};
+
+pub static ANSWERS_WITH_MAJORITY: Rule = Rule {
+    id: "answers",
+    name: Text::new("A majority suffices", "多数派即可"),
+    claim: Text::new(
+        "On a sound network, requests are answered even while a minority is down.",
+        "网络正常时，即使少数服务器宕机，请求也能得到回答。",
+    ),
+    judge: answers,
+};
+
+fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    let Some(calm_since) = step.calm_since else {
+        return Ok(());
+    };
+    let overdue = |client: NodeId, ask, waited: Micros| {
+        text!(
+            "{0} has waited {waited} on a sound network, and has no answer to “{ask}”.",
+            "网络正常，但 {0} 等了 {waited}，请求“{ask}”仍没有得到回答。",
+            step.name(client)
+        )
+    };
+    let is_up = |server| step.world.slots()[usize::from(server)].power == Power::Up;
+    if let Some(ended) = step.ended.filter(|ended| ended.answer.is_none())
+        && (calm_since == Micros::ZERO
+            || calm_since + Micros::from_ms(DELAY_MAX_MS - 1) <= ended.asked.0)
+        && is_up(ended.ask.server)
+    {
+        return Err(overdue(ended.client, ended.ask, PATIENCE));
+    }
+    let clients = step.world.ids().zip(step.world.slots());
+    for (client, slot) in clients.skip(step.world.protocol().assignment.servers.into()) {
+        if matches!(&slot.node, Some(Node::Client(it)) if it.open.is_some())
+            && let Some(open) = step.history.iter().rfind(|it| it.client == client)
+            && step
+                .deadline(open.asked.0)
+                .is_some_and(|at| step.world.now() > at)
+        {
+            return Err(overdue(client, open.ask, SETTLE));
+        }
+    }
+    Ok(())
+}
+
+pub static ANSWERS_ALONE: Rule = Rule {
+    id: "answers-alone",
+    name: Text::new("Answers when cut off", "断网也能回答"),
+    claim: Text::new(
+        "A server answers within 300 ms, even if it can reach no other server.",
+        "即使联系不上其他服务器，服务器也在 300 毫秒内回答。",
+    ),
+    judge: answers_alone,
+};
+
+/// Remembers the requests that servers have got and not answered, by their numbers and clients.
+fn answers_alone(owed: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    match step.records[0].what {
+        What::Input {
+            node: Some(node), ..
+        } => owed.retain(|_, kept| kept.node != node),
+        What::Delivered { from, to, .. } if !step.world.protocol().is_server(from) => {
+            let (asker, slot) = (
+                &step.world.slots()[from.index()],
+                &step.world.slots()[to.index()],
+            );
+            let is_copy = kit::noted(step.records, |_, note| *note == Note::Copy);
+            if let Some(Node::Client(client)) = &asker.node
+                && let Some((number, ask)) = client.open
+                && ask.server == to.0
+                && !is_copy
+                && slot.slow == Micros::ZERO
+            {
+                owed.entry((number.into(), from.0))
+                    .or_insert_with(|| step.keep(to, ""));
+            }
+        }
+        _ => {}
+    }
+    for (_, to, message) in step.sent() {
+        // The answer may be to an earlier request, whose copy was taken for the open one.
+        if let Message::Answer(..) = message {
+            owed.retain(|(_, client), _| *client != to.0);
+        }
+    }
+    match owed
+        .values()
+        .find(|kept| step.world.now() > kept.at + ALONE_WITHIN)
+    {
+        Some(kept) => Err(text!(
+            "{0} got a request at {1}, and did not answer within 300 ms.",
+            "{0} 在 {1} 收到请求，但没有在 300 毫秒内回答。",
+            step.name(kept.node),
+            kept.at
+        )),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,75 @@
+//! A run without its program: the same acts at the same times can be played with another.
+
+use crate::assignment::Assignment;
+use crate::program::Program;
+use crate::stage::{self, is_busy};
+use engine::sim::{Input, Micros};
+use kit::session::{Advance, STEPS_MAX, Session};
+use serde::{Deserialize, Serialize};
+
+/// The seed and the acts of a run.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Scenario {
+    /// The seed.
+    pub seed: u64,
+    /// Whether clients make requests of their own accord.
+    pub is_busy: bool,
+    /// Faults and requests, in order.
+    pub acts: Vec<(Micros, Input)>,
+    /// When it ends.
+    pub until: Micros,
+}
+
+impl Scenario {
+    /// A run without faults in which clients are busy, at its start.
+    pub fn fresh(seed: u64) -> Self {
+        Self {
+            seed,
+            is_busy: true,
+            acts: Vec::new(),
+            until: Micros::ZERO,
+        }
+    }
+
+    /// A run up to its present moment, and whether acts were left out. Those on single messages are, since another
+    /// program sends other messages.
+    pub fn of(run: &dyn Session) -> (Self, bool) {
+        let mut acts: Vec<_> = run
+            .script()
+            .0
+            .into_iter()
+            .map(|it| (it.at, it.input))
+            .collect();
+        let count = acts.len();
+        acts.retain(|(_, input)| !matches!(input, Input::Message(..)));
+        let is_partial = acts.len() < count;
+        let (seed, is_busy, until) = (run.seed(), is_busy(run.params()), run.status().now);
+        (
+            Self {
+                seed,
+                is_busy,
+                acts,
+                until,
+            },
+            is_partial,
+        )
+    }
+
+    /// Plays it with a program, to its end or to the first violation.
+    pub fn play(&self, assignment: &'static Assignment, program: &Program) -> Box<dyn Session> {
+        let mut run = stage::begin(assignment, program, self.is_busy, self.seed);
+        run.set_violation_stops(true);
+        for (at, input) in &self.acts {
+            if run.advance(*at, STEPS_MAX) != Advance::Reached {
+                return Box::new(run);
+            }
+            // With another program, an act may not apply any more.
+            if run.inject(input.clone()).is_ok() && run.just_broken().is_some() {
+                return Box::new(run);
+            }
+        }
+        run.advance(self.until, STEPS_MAX);
+        Box::new(run)
+    }
+}

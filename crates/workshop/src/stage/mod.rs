@@ -1,0 +1,155 @@
+//! The workshop as a lesson without a story, so that its runs are drawn, rewound and shared like any other.
+
+mod view;
+mod words;
+
+use crate::assignment::{ASSIGNMENTS, Assignment};
+use crate::climate::LATENCY;
+use crate::program::Program;
+use crate::protocol::{Ask, Workshop};
+use engine::checks::Watch;
+use engine::i18n::Text;
+use engine::sim::{
+    DiskFault, Input, InputError, LinkSettings, NodeFault, NodeId, Random, World, WorldConfig,
+};
+use kit::param;
+use kit::session::{
+    About, Breakage, Claims, Lesson, Param, Params, Prediction, Refutation, Role, Run, Stage,
+    StoryStep, Supplied, Task, Teaching,
+};
+
+pub struct Bench;
+
+pub static PARAMS: [Param; 2] = [
+    param!("assignment", 0..=9, 0, "", "", "", ""),
+    param!("busy", flag, 0, "", "", "", ""),
+];
+
+static ROLES: [Role; 1] = [Role::new(0, "leader", Text::new("the leader", "领导者"))];
+
+pub fn assignment(params: &Params) -> &'static Assignment {
+    &ASSIGNMENTS[params.number(&PARAMS, "assignment") as usize]
+}
+
+pub fn is_busy(params: &Params) -> bool {
+    params.is_on(&PARAMS, "busy")
+}
+
+pub const fn config(seed: u64) -> WorldConfig {
+    WorldConfig {
+        seed,
+        link: LinkSettings::with_latency(LATENCY),
+    }
+}
+
+/// A run in which nothing has happened yet.
+pub fn begin(
+    assignment: &'static Assignment,
+    program: &Program,
+    is_busy: bool,
+    seed: u64,
+) -> Run<Bench> {
+    let settings = [
+        ("assignment", assignment.place() as i64),
+        ("busy", is_busy.into()),
+    ];
+    let own = Supplied {
+        protocol: Workshop {
+            assignment,
+            program: program.clone(),
+            is_busy,
+        },
+        appendix: crate::link::appendix(program.source()),
+        // It would undo the handler's changes of memory too, since the disk holds the whole interpreter.
+        refuses: |input| {
+            matches!(input, Input::Node(_, NodeFault::Disk(DiskFault::Loses)))
+                .then_some(InputError::OutOfRange)
+        },
+    };
+    let params = Params::defaults(&PARAMS).with_each(&PARAMS, &settings);
+    let run = params.and_then(|params| Run::supplied(own, params, seed));
+    run.expect("every assignment is a value of the parameter")
+}
+
+impl Lesson for Bench {
+    type P = Workshop;
+    const ABOUT: &'static About = &About {
+        id: crate::ID,
+        stage: Stage::Agree,
+        title: Text::new("Workshop", "编程工坊"),
+        minutes: 0,
+        after: &[],
+    };
+    const SUMMARY: Text = Text::new("Write the node in Python.", "用 Python 编写节点。");
+    const PARAMS: &'static [Param] = &PARAMS;
+    const ROLES: &'static [Role] = &ROLES;
+    const SPEED_MILLI: u32 = 40;
+
+    fn protocol(params: &Params) -> Workshop {
+        Workshop {
+            assignment: assignment(params),
+            program: Program::missing(),
+            is_busy: is_busy(params),
+        }
+    }
+    fn config(_: &Params, seed: u64) -> WorldConfig {
+        config(seed)
+    }
+    fn roles(params: &Params) -> &'static [Role] {
+        &ROLES[..usize::from(assignment(params).has_leader())]
+    }
+}
+
+impl Claims for Bench {
+    const BREAKAGES: &'static [Breakage] = &[];
+
+    fn properties(params: &Params) -> Vec<Watch<Workshop>> {
+        assignment(params)
+            .all_rules()
+            .map(|rule| rule.watch())
+            .collect()
+    }
+    /// A copy shares most of a server's 1 MiB with the copy before it.
+    fn weight(world: &World<Workshop>) -> usize {
+        usize::from(world.protocol().assignment.servers) * 2_500
+    }
+    /// A disk that is set to tear is copied and read at every step of its node.
+    fn step_work(world: &World<Workshop>) -> u64 {
+        u64::from(world.is_a_write_at_risk()) * 20_000
+    }
+}
+
+impl Teaching for Bench {
+    fn story(_: &Params) -> Vec<StoryStep<Workshop>> {
+        Vec::new()
+    }
+    fn predictions(_: &Params) -> Vec<Prediction<Workshop>> {
+        Vec::new()
+    }
+    fn tasks() -> Vec<Task<Workshop>> {
+        Vec::new()
+    }
+    fn refutations() -> Vec<Refutation<Workshop>> {
+        Vec::new()
+    }
+    fn requests(world: &World<Workshop>) -> Vec<(NodeId, Ask)> {
+        let assignment = world.protocol().assignment;
+        let made: u32 = world.slots().iter().map(|slot| slot.disk.requests).sum();
+        let mut all = Vec::new();
+        for client in world.ids().skip(assignment.servers.into()) {
+            let mut random = Random::stream(made.into(), client.0.into());
+            // Above the values of the requests that clients make of their own accord.
+            for count in (100 + made..).take(assignment.ops.len()) {
+                let ask = assignment.ask(count, &mut random);
+                if !all
+                    .iter()
+                    .any(|(id, known): &(NodeId, Ask)| *id == client && known.op == ask.op)
+                {
+                    all.push((client, ask));
+                }
+            }
+        }
+        all.sort_by_key(|(client, ask)| (*client, ask.op != assignment.ops[0]));
+        all
+    }
+}

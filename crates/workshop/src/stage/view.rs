@@ -1,0 +1,266 @@
+//! Any program's nodes as plates, and its messages as capsules.
+
+use super::{Bench, assignment};
+use crate::json::{self, cut, shown};
+use crate::protocol::{Client, LEADER, Look, Message, Node, Note, Workshop};
+use core::cell::RefCell;
+use engine::i18n::{Lang, say};
+use engine::sim::{NodeId, World};
+use kit::scene::{
+    Capsule, Cell, Fact, Form, Glance, Glyph, NodeKind, Pictogram, Piece, Point, Shape, Spot, Tint,
+    Zone, ring,
+};
+use kit::session::{NodeView, Params, Picture, Place};
+use kit::{NOBODY, blank, placed, row};
+
+/// From so many servers on, they are dots.
+const CROWD: u16 = 10;
+const NAMES_MAX: usize = 2_000;
+
+/// A program's name for a variable, which the stage takes only as a static text. At most 200 KB are kept.
+fn kept_name(name: &str) -> &'static str {
+    thread_local! {
+        static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+    }
+    NAMES.with_borrow_mut(|names| match names.iter().find(|known| **known == name) {
+        Some(known) => *known,
+        None if names.len() == NAMES_MAX => "…",
+        None => {
+            names.push(String::leak(name.to_owned()));
+            names[names.len() - 1]
+        }
+    })
+}
+
+fn tint(word: &str) -> Tint {
+    Tint::cycle(
+        word.bytes()
+            .fold(0u64, |sum, byte| (sum * 31 + u64::from(byte)) % 65_521)
+            + 1,
+    )
+}
+
+fn client(world: &World<Workshop>, id: NodeId) -> Option<&Client> {
+    match world.node(id)? {
+        Node::Client(client) => Some(client),
+        Node::Server(_) => None,
+    }
+}
+
+fn look(world: &World<Workshop>, id: NodeId) -> &Look {
+    world.slots()[id.index()].disk.stored.look()
+}
+
+fn client_facts(world: &World<Workshop>, id: NodeId, lang: Lang) -> Vec<Fact> {
+    let workshop = world.protocol();
+    if workshop.assignment.ops.is_empty() {
+        let leader = world
+            .player(0)
+            .map_or(NOBODY.to_owned(), |id| workshop.name(id));
+        return vec![Fact::words("leader", lang.pick("leader", "领导者"), leader)];
+    }
+    let fact = client(world, id).and_then(|client| match (&client.open, &client.last) {
+        (Some((_, ask)), _) => Some(format!("{ask} → …")),
+        (_, Some((ask, answer))) => Some(format!(
+            "{ask} → {}",
+            shown(answer.as_deref().unwrap_or("?"), 20)
+        )),
+        _ => None,
+    });
+    vec![Fact::words(
+        "request",
+        "",
+        fact.unwrap_or(NOBODY.to_owned()),
+    )]
+}
+
+/// What `show()` gives; without it, the node's variables.
+fn server_facts(look: &Look) -> Vec<Fact> {
+    let fact = |(name, value): &(String, String)| {
+        Fact::words(kept_name(name), kept_name(name), cut(value, 40))
+    };
+    let mut facts: Vec<Fact> = look.facts.iter().take(3).map(fact).collect();
+    if !look.strip.is_empty() {
+        let cell = |label: &String| Cell {
+            label: label.clone(),
+            tint: tint(label),
+            solid: true,
+        };
+        facts.truncate(2);
+        facts.push(Fact::new(
+            "strip",
+            "",
+            vec![Piece::Cells(look.strip.iter().map(cell).collect(), 0)],
+        ));
+    }
+    if facts.is_empty() {
+        facts.extend(look.disk.iter().take(3).map(|it| fact(it).on_disk()));
+        facts.extend(
+            look.memory
+                .iter()
+                .filter(|it| it.0 != "role")
+                .take(3)
+                .map(fact),
+        );
+    }
+    facts
+}
+
+impl Picture for Bench {
+    type Memo = ();
+
+    fn places(params: &Params) -> Vec<Place> {
+        let count = assignment(params).servers + assignment(params).clients;
+        let points = ring(
+            count,
+            Point { x: 60.0, y: 50.0 },
+            Point { x: 740.0, y: 570.0 },
+        );
+        placed(points, if count > CROWD { 16.0 } else { 40.0 }).collect()
+    }
+    #[rustfmt::skip]
+    fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
+        let (count, clients) = (assignment(params).servers, assignment(params).clients);
+        let servers = |form, wide, tall| Zone::new(form, (0..count).map(NodeId), wide, tall);
+        let servers = match count {
+            1 => servers(Form::Line, Spot::new([0.92, 0.5, 0.92, 0.5], 230.0, 3), Spot::new([0.5, 0.0, 0.5, 0.0], 240.0, 3)),
+            CROWD.. => servers(Form::Ring, Spot::dots([0.27, 0.03, 0.98, 0.98]), Spot::dots([0.02, 0.03, 0.98, 0.74]))
+                .captioned(lang.pick("Servers", "服务器")),
+            5.. => servers(Form::Ring, Spot::new([0.27, 0.0, 1.0, 1.0], 156.0, 2), Spot::new([0.0, 0.0, 1.0, 0.76], 116.0, 1)),
+            _ => servers(Form::Ring, Spot::new([0.32, 0.0, 1.0, 1.0], 176.0, 3), Spot::new([0.0, 0.0, 1.0, 0.72], 136.0, 2)),
+        };
+        let (wide, tall) = (Spot::new([0.0, 0.06, 0.0, 0.94], 132.0, 1), Spot::new([0.0, 1.0, 1.0, 1.0], 118.0, 1));
+        vec![servers, Zone::new(Form::Line, (count..count + clients).map(NodeId), wide, tall)]
+    }
+    fn kind(world: &World<Workshop>, id: NodeId, lang: Lang) -> NodeKind {
+        match (Self::is_server(world, id), world.protocol().assignment.ops) {
+            (true, _) => NodeKind::new(Pictogram::Server, lang.pick("Server", "服务器")),
+            (_, []) => NodeKind::new(Pictogram::Eye, lang.pick("Observer", "观察者")),
+            _ => NodeKind::new(Pictogram::Laptop, lang.pick("Client", "客户端")),
+        }
+    }
+    fn facts(world: &World<Workshop>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
+        Some(match Self::is_server(world, id) {
+            true if world.protocol().assignment.servers >= CROWD => Vec::new(),
+            true => server_facts(look(world, id)),
+            false => client_facts(world, id, lang),
+        })
+    }
+    fn capsule(message: &Message, lang: Lang) -> Option<Capsule> {
+        Some(match message {
+            Message::Peer(kind, fields) => {
+                match json::fields(fields).first().filter(|it| it.0 != "type") {
+                    Some((name, value)) => {
+                        let chip = format!("{} {}", cut(name, 8), shown(value, 9));
+                        Capsule::new(cut(kind, 12)).carrying(chip, tint(kind))
+                    }
+                    None => Capsule::new(cut(kind, 20)),
+                }
+            }
+            Message::Ask(number, ask) => Capsule::new(ask.to_string())
+                .carrying(format!("#{number}"), Tint::cycle((*number).into())),
+            Message::Answer(number, value) => {
+                let words = match &**value {
+                    "null" => say!(lang, "reply", "回答"),
+                    value => say!(lang, "reply {}", "回答 {}", shown(value, 10)),
+                };
+                Capsule::new(words).carrying(format!("#{number}"), Tint::cycle((*number).into()))
+            }
+        })
+    }
+    fn moment(note: &Note, lang: Lang) -> Option<&'static str> {
+        match note {
+            Note::Role(role) if role == LEADER => Some(LEADER),
+            Note::Failed(_) => Some(lang.pick("error", "出错")),
+            _ => None,
+        }
+    }
+    fn name(world: &World<Workshop>, id: NodeId) -> String {
+        world.protocol().name(id)
+    }
+    fn is_server(world: &World<Workshop>, id: NodeId) -> bool {
+        world.protocol().is_server(id)
+    }
+    fn is_linked(world: &World<Workshop>, a: NodeId, b: NodeId) -> bool {
+        let servers = world.protocol().assignment.servers;
+        match servers {
+            1 => a.0.min(b.0) == 0,
+            _ => servers < CROWD && a.0.max(b.0) < servers,
+        }
+    }
+    fn glance(world: &World<Workshop>, id: NodeId, lang: Lang) -> Glance {
+        let Some(Node::Server(server)) = world.node(id) else {
+            return blank(if Self::is_server(world, id) {
+                Shape::Circle
+            } else {
+                Shape::Square
+            });
+        };
+        let is_drawn = world.protocol().assignment.servers < CROWD;
+        let own = is_drawn.then(|| look(world, id).role.as_ref()).flatten();
+        let role = match server.has_failed {
+            true => lang.pick("error", "出错"),
+            false => own.unwrap_or(&server.role),
+        };
+        Glance {
+            role: cut(role, 16),
+            crowned: server.role == LEADER,
+            tint: if role.is_empty() {
+                Tint::NEUTRAL
+            } else {
+                tint(role)
+            },
+            ..blank(Shape::Circle)
+        }
+    }
+    fn inspect(world: &World<Workshop>, id: NodeId, lang: Lang) -> NodeView {
+        let (look, name, is_up) = (
+            look(world, id),
+            Self::name(world, id),
+            world.node(id).is_some(),
+        );
+        let on_disk = look.disk.iter().map(|it| (it, "disk"));
+        let in_memory = look.memory.iter().filter(|_| is_up).map(|it| (it, "node"));
+        let variable = |((name, value), of): (&(String, String), &str)| {
+            row(kept_name(&format!("{of}.{name}")), value, of == "disk")
+        };
+        let mut rows: Vec<_> = on_disk.chain(in_memory).map(variable).collect();
+        if let Some(error) = look.error.as_ref().filter(|_| is_up) {
+            rows.push(row(
+                "show()",
+                error
+                    .words(&name, world.protocol().program.source())
+                    .get(lang),
+                false,
+            ));
+        }
+        if let Some((number, ask)) = client(world, id).and_then(|client| client.open) {
+            rows.push(row("request", format!("#{number}: {ask}"), false));
+        }
+        let role = if is_up {
+            Self::glance(world, id, lang).role
+        } else {
+            kit::down(lang).to_owned()
+        };
+        NodeView { name, role, rows }
+    }
+    fn glyph(message: &Message) -> Glyph {
+        match message {
+            Message::Peer(kind, _) => Glyph {
+                letters: kept_name(&cut(kind, 60).chars().take(2).collect::<String>()),
+                shape: Shape::Circle,
+                tint: tint(kind),
+            },
+            Message::Ask(..) => Glyph {
+                letters: "?",
+                shape: Shape::Square,
+                tint: Tint::NEUTRAL,
+            },
+            Message::Answer(..) => Glyph {
+                letters: "!",
+                shape: Shape::Square,
+                tint: Tint::NEUTRAL,
+            },
+        }
+    }
+}

@@ -1,0 +1,19 @@
+from netsplit import *
+
+
+def on_first_start() -> None:
+    disk.values = set()
+
+
+def on_request(req: Request) -> None:
+    if req["type"] == "read":
+        reply(req, sorted(disk.values))
+        return
+    disk.values.add(req["value"])
+    for peer in peers:
+        send(peer, "tell", value=req["value"])
+    reply(req)
+
+
+def on_message(src: int, msg: Message) -> None:
+    disk.values.add(msg["value"])
