@@ -20,6 +20,7 @@ use engine::checks::{Monitor, Signal, Watch};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, What, World, Writes};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The time that a program has to make progress once faults have ended.
 pub const SETTLE: Micros = Micros::from_s(3);
@@ -109,14 +110,23 @@ impl Step<'_> {
         })
     }
 
-    /// The messages that were sent, each with its sender and its receiver.
+    /// The messages that a handler sent, each with its sender and its receiver. The network's copies are left out.
     fn sent(&self) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
-        self.records.iter().filter_map(|record| match &record.what {
-            What::Sent {
-                from, to, payload, ..
-            } => Some((*from, *to, &**payload)),
-            _ => None,
-        })
+        let is_act = matches!(self.records[0].what, What::Input { .. });
+        let mut last = None;
+        self.records
+            .iter()
+            .filter_map(move |record| match &record.what {
+                What::Sent {
+                    from, to, payload, ..
+                } if !is_act => {
+                    let is_copy = last
+                        .replace(payload)
+                        .is_some_and(|last| Rc::ptr_eq(last, payload));
+                    (!is_copy).then_some((*from, *to, &**payload))
+                }
+                _ => None,
+            })
     }
 
     /// The words for an answer of the wrong form.
