@@ -1,6 +1,6 @@
 // What loads the chunks of the page. The build puts it in place of the splitter's own script, and
 // fills in FILES: the file of each chunk, its hash, and the chunks that it needs. The entries of the
-// lab and of the workshop come with the chunk `links`.
+// lab and of the workshop come with the chunk `links`, which the page always loads before them.
 const FILES = {files};
 const there = {};
 // The modules that the page asked for before this script was loaded.
@@ -17,7 +17,6 @@ const chunk = (name) =>
   }));
 
 async function load(name) {
-  if (!FILES[name]) await chunk("links");
   const [file, integrity, ...needs] = FILES[name];
   const others = Promise.all(needs.map(chunk));
   const asked = started[name] ?? compile(fetch(new URL(file, import.meta.url), { integrity }));

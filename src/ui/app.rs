@@ -43,7 +43,7 @@ pub fn App() -> Html {
     let page = match route {
         _ if detour.is_some() => Html::default(),
         Route::Home => html! { <HomePage lang={settings.lang} /> },
-        Route::Lesson(route) if chunks::known_id(&route.id).is_some() => {
+        Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each address is a run of its own, and so a page of its own.
             html! { <OneLesson key={&*hash} {route} /> }
         }
@@ -84,7 +84,7 @@ struct OneLessonProps {
 #[component]
 fn OneLesson(props: &OneLessonProps) -> Html {
     let route = props.route.clone();
-    let mut needed: Vec<Chunk> = chunks::known_id(&route.id)
+    let mut needed: Vec<Chunk> = chunks::opener(&route.id)
         .map(Chunk::Lesson)
         .into_iter()
         .collect();
@@ -94,7 +94,10 @@ fn OneLesson(props: &OneLessonProps) -> Html {
     if let Some(coming) = use_chunks(&needed) {
         return html! { <Shell class="page" title="">{ coming }</Shell> };
     }
-    html! { <RunPage {route} /> }
+    match chunks::workshop().filter(|_| route.id == workshop::ID) {
+        Some(workshop) => (workshop.page)(route),
+        None => html! { <RunPage {route} /> },
+    }
 }
 
 fn document() -> web_sys::Document {
@@ -158,6 +161,8 @@ fn title(route: &Route, settings: Settings) -> String {
         }
         Route::Lesson(route) => match of(&route.id) {
             Some(about) => format!("{} · {name}", about.title.get(settings.lang)),
+            // It names itself.
+            None if route.id == workshop::ID => name.to_owned(),
             None => format!("{} · {name}", strings.not_found_title),
         },
         Route::NotFound => format!("{} · {name}", strings.not_found_title),

@@ -13,6 +13,7 @@ use super::panels::{PANELS, Panels};
 use super::settings::use_prefs;
 use super::sheet::wear;
 use super::texts;
+use super::workshop::{WORKSHOP, WorkshopParts};
 use crate::chunk::Missing;
 use crate::i18n::Strings;
 use crate::lessons::{self, Entry, Opening};
@@ -26,7 +27,7 @@ use yew::prelude::*;
 /// A part of the page that may still have to be fetched.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// The code that opens the named lesson.
+    /// The code that opens the named lesson, or the workshop.
     Lesson(&'static str),
     /// The named lesson in full, as the lab needs it.
     Whole(&'static str),
@@ -82,6 +83,12 @@ kit::chunk! {
     fn fetch_class() -> &'static ClassParts { &CLASS }
 }
 
+kit::chunk! {
+    workshop;
+    /// The workshop.
+    fn fetch_workshop() -> &'static WorkshopParts { &WORKSHOP }
+}
+
 /// The chunks that have been loaded.
 #[derive(Default)]
 struct Here {
@@ -93,6 +100,7 @@ struct Here {
     panels: Cell<Option<&'static Panels>>,
     home: Cell<Option<&'static Home>>,
     class: Cell<Option<&'static ClassParts>>,
+    workshop: Cell<Option<&'static WorkshopParts>>,
 }
 
 impl Here {
@@ -113,6 +121,7 @@ impl Here {
             panels: Cell::new(Some(&PANELS)),
             home: Cell::new(Some(&HOME)),
             class: Cell::new(Some(&CLASS)),
+            workshop: Cell::new(Some(&WORKSHOP)),
         }
     }
 }
@@ -168,9 +177,19 @@ pub(super) fn class() -> Option<&'static ClassParts> {
     HERE.with(|here| here.class.get())
 }
 
+/// The workshop, if loaded.
+pub(super) fn workshop() -> Option<&'static WorkshopParts> {
+    HERE.with(|here| here.workshop.get())
+}
+
 /// The names of all lessons that there are, here or not.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     lessons::abouts().iter().map(|about| about.id)
+}
+
+/// The name of the chunk that opens a lesson's address: a lesson's, or the workshop's.
+pub(super) fn opener(id: &str) -> Option<&'static str> {
+    known_id(id).or((id == workshop::ID).then_some(workshop::ID))
 }
 
 /// The name of a lesson as the page keeps it; `None` when there is no such lesson.
@@ -182,6 +201,7 @@ impl Chunk {
     /// Whether the chunk has been loaded.
     pub fn is_here(self) -> bool {
         match self {
+            Self::Lesson(workshop::ID) => workshop().is_some(),
             Self::Lesson(id) => opening(id).is_some(),
             Self::Whole(id) => entry(id).is_some(),
             Self::Lab => lab().is_some(),
@@ -204,6 +224,11 @@ impl Chunk {
         }
         match self {
             Self::Links => {}
+            Self::Lesson(workshop::ID) => {
+                fetch_links().await?;
+                let come = fetch_workshop().await?;
+                HERE.with(|here| here.workshop.set(Some(come)));
+            }
             Self::Lesson(id) => {
                 let come = lessons::fetch_opening(id).ok_or(Missing)?.await?;
                 HERE.with(|here| here.openings.borrow_mut().push(come));

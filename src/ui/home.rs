@@ -45,7 +45,7 @@ fn home(lang: Lang) -> Html {
                 <Later><FirstGlimpse {lang} /></Later>
             </section>
             <Later><LessonMap {lang} /></Later>
-            <Later>{ failures(lang) }</Later>
+            <Later>{ assignments(lang) }{ failures(lang) }</Later>
             <KeepOffline />
         </Shell>
     }
@@ -66,6 +66,18 @@ fn FirstGlimpse(props: &GlimpseProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct GlimpseProps {
     lang: Lang,
+}
+
+/// The way to the workshop.
+fn assignments(lang: Lang) -> Html {
+    html! {
+        <section class="home__head" aria-labelledby="workshop-title">
+            <h2 id="workshop-title">{ lang.pick("Workshop", "编程工坊") }</h2>
+            <a href={LessonRoute::start(workshop::ID).hash()}>
+                { lang.pick("Write the node yourself, in Python", "自己用 Python 编写节点") }
+            </a>
+        </section>
+    }
 }
 
 /// Some famous failures, and the way to all of them.

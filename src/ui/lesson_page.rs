@@ -8,6 +8,7 @@ mod drive;
 mod frame;
 mod given;
 mod hall;
+pub(super) mod hosted;
 mod news;
 mod opening;
 mod overlay;
@@ -59,6 +60,9 @@ pub struct Props {
     /// A link that was replayed beforehand, and its run.
     #[prop_or_default]
     pub replayed: Option<(AttrValue, OpenedRun)>,
+    /// The page that shows the run in a way of its own.
+    #[prop_or_default]
+    pub host: Option<hosted::Host>,
 }
 
 /// A run, shared between the page that owns it and the panels that ask it.
@@ -399,6 +403,36 @@ impl Component for LessonPage {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match &ctx.props().host {
+            Some(host) => host.0.update(self, ctx, msg),
+            None => self.handle(ctx, msg),
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match &ctx.props().host {
+            Some(host) => host.0.view(self, ctx),
+            None => self.page(ctx),
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(come) = self.attention.come.take() {
+            opening::come_to(come);
+        }
+        if let Some(focus) = self.attention.focus.take() {
+            opening::focus_on(focus);
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        opening::wear_presenter(false);
+    }
+}
+
+impl LessonPage {
+    /// True when the page has to be rendered again.
+    fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Frame(frame_ms) => return self.frame(ctx, frame_ms),
             Msg::Act(act) => self.act(ctx, act),
@@ -447,25 +481,6 @@ impl Component for LessonPage {
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        self.page(ctx)
-    }
-
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(come) = self.attention.come.take() {
-            opening::come_to(come);
-        }
-        if let Some(focus) = self.attention.focus.take() {
-            opening::focus_on(focus);
-        }
-    }
-
-    fn destroy(&mut self, _: &Context<Self>) {
-        opening::wear_presenter(false);
-    }
-}
-
-impl LessonPage {
     /// Initialises the page.
     fn start(&mut self, ctx: &Context<Self>) {
         if let Some(run) = self.run.as_ref().filter(|_| !self.source.own) {

@@ -75,6 +75,8 @@ pub mod place;
 #[cfg(target_arch = "wasm32")]
 pub mod play;
 #[cfg(target_arch = "wasm32")]
+mod python;
+#[cfg(target_arch = "wasm32")]
 pub mod quiz;
 #[cfg(target_arch = "wasm32")]
 pub mod roving;
@@ -102,6 +104,8 @@ pub mod texts;
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub mod transport;
+#[cfg(target_arch = "wasm32")]
+mod workshop;
 
 /// Mounts the page on the document body, replacing its contents. In a worker thread, which has no document, runs the
 /// lab instead.

@@ -9,7 +9,7 @@ mod measure;
 pub mod pages;
 mod room;
 mod search;
-mod thread;
+pub(super) mod thread;
 mod worker;
 
 pub use room::Lab;

@@ -1,7 +1,7 @@
 //! The lab as a thread: see [`super::background`] for the page's side.
 
 use super::background::{DONE, End, Explored, FAILED, Hunt, Said, Task, Trials, Way};
-use super::thread::{Part, Word};
+use super::thread::{OF_WORKSHOP, Part, Word};
 use crate::checks::Kind;
 use crate::explore::{Bounds, Stopped};
 use crate::homework::{Row, grade};
@@ -30,13 +30,15 @@ const SHRINK_MAX: u32 = 2_000;
 pub fn listen() {
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
         let bytes = event.data().dyn_into::<Uint8Array>().ok();
-        let order = bytes.and_then(|bytes| postcard::from_bytes(&bytes.to_vec()).ok());
-        if let Some((task, part)) = order {
-            spawn_local(async move {
+        let order = bytes.map(|bytes| bytes.to_vec()).unwrap_or_default();
+        spawn_local(async move {
+            if let [OF_WORKSHOP, order @ ..] = &order[..] {
+                of_workshop(order).await;
+            } else if let Ok((task, part)) = postcard::from_bytes(&order) {
                 carry_out(task, part).await;
-                post(&DONE.into());
-            });
-        }
+            }
+            post(&DONE.into());
+        });
     });
     // The global object takes any name.
     let _ = Reflect::set(&global(), &"onmessage".into(), &on_message.into_js_value());
@@ -46,6 +48,14 @@ pub fn listen() {
 /// Reports that a chunk the thread needs could not be fetched.
 pub fn fail() {
     post(&FAILED.into());
+}
+
+async fn of_workshop(order: &[u8]) {
+    let come = Chunk::Lesson(workshop::ID).fetch().await.ok();
+    match come.and_then(|()| chunks::workshop()) {
+        Some(it) if (it.work)(order.to_vec(), |done| send(&Word::Workshop(done))).await => {}
+        _ => fail(),
+    }
 }
 
 /// Fetches the lesson of a task, and does it.

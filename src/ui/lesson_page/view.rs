@@ -214,7 +214,7 @@ impl LessonPage {
     }
 
     /// Renders a part of the tools chunk, once it has loaded. `give_up` undoes what asked for it.
-    fn of_tools(
+    pub(super) fn of_tools(
         &self,
         ctx: &Context<Self>,
         part: fn(&Tools) -> fn(&Self) -> Html,
@@ -280,7 +280,7 @@ impl LessonPage {
         }
     }
 
-    fn inspector(&self, ctx: &Context<Self>, status: &Status) -> Html {
+    pub(super) fn inspector(&self, ctx: &Context<Self>, status: &Status) -> Html {
         let (Some(queries), Some(run), true) =
             (self.links.queries.clone(), &self.run, self.panes.inside)
         else {

@@ -108,6 +108,8 @@ pub fn Inspector(props: &Props) -> Html {
         Tab::new("measure", strings.more().tab_measure),
     ];
     tabs[4].alarm = (violated > 0).then_some(violated);
+    // The workshop has its code beside the stage, and no experiments.
+    tabs.retain(|tab| props.lesson != workshop::ID || !matches!(tab.id, "code" | "measure"));
     if props.queries.spans.is_some() {
         tabs.push(Tab::new("waterfall", strings.more().tab_waterfall));
     }

@@ -43,7 +43,7 @@ pub(super) fn inspector_tab(
             <>
                 { checks_panel(lang, &props.properties, &props.on) }
                 { history(lang, &props.queries.history.emit(()), props.now, &props.on) }
-                { search(lang, props, searching) }
+                if props.lesson != workshop::ID { { search(lang, props, searching) } }
             </>
         },
     }

@@ -18,6 +18,7 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 static CURRENT: Text = Text::new("Current task", "当前任务");
+static WRITE: Text = Text::new("Write it in Python: ", "用 Python 实现：");
 static FOREIGN_SEED: Text = Text::new(
     "This run does not have one of your seeds, so it does not count in this course.",
     "这次运行用的不是你的种子，在本课程安排中不计分。",
@@ -169,9 +170,21 @@ pub fn TasksPanel(props: &Props) -> Html {
             <ol>
                 { for tasks.iter().map(|task| one_task(lang, props, task, is_solved(task), Some(task.id) == current)) }
             </ol>
+            if props.course.is_none() { { assignments(lang, props.lesson) } }
             { page_link(strings, Page::Tasks, &course) }
         </div>
     }
+}
+
+/// The workshop's assignments that this lesson prepares for.
+fn assignments(lang: Lang, lesson: &str) -> Html {
+    let own = workshop::LISTED.iter().filter(|it| it.lesson == lesson);
+    let link = |it: &'static workshop::Listed| {
+        html! {
+            <p><a class="btn" data-role="assignment" href={it.hash()}>{ WRITE.get(lang) }{ it.title.get(lang) }</a></p>
+        }
+    };
+    own.map(link).collect()
 }
 
 fn one_task(lang: Lang, props: &Props, task: &TaskView, solved: bool, is_current: bool) -> Html {

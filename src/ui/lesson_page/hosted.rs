@@ -1,0 +1,219 @@
+//! A run on the workshop's page: the stage with its menus, the strip, the dock and the inspector, and no story.
+
+use super::{LessonPage, Mode, Msg};
+use crate::checks::Verdict;
+use crate::i18n::Text;
+use crate::session::{EventKind, PropertyView, Status};
+use crate::sim::{Micros, digest_hex};
+use crate::ui::act::Act;
+use crate::ui::chunks::Chunk;
+use crate::ui::icons::{Sign, icon};
+use crate::ui::live::Live;
+use crate::ui::notices::notices;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A recorded run is played in about so many seconds, unless the usual speed is quicker.
+const PLAYING_S: u64 = 12;
+/// How many of the latest notes are searched for what was printed.
+const NOTES_SEARCHED: usize = 300;
+const PRINTS_SHOWN: usize = 3;
+
+/// A page that takes over what a lesson's page hears and shows. It is an object, so that lessons load none of its code.
+pub trait Hosting {
+    /// Stands in for the component's `update`.
+    fn update(&self, page: &mut LessonPage, ctx: &Context<LessonPage>, msg: Msg) -> bool;
+    /// Stands in for its `view`.
+    fn view(&self, page: &LessonPage, ctx: &Context<LessonPage>) -> Html;
+}
+
+/// A [`Hosting`] as a property.
+#[derive(Clone)]
+pub struct Host(pub(super) Rc<dyn Hosting>);
+
+impl PartialEq for Host {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// How a run begins.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(in crate::ui) enum Opening {
+    Stands,
+    Plays,
+    /// It is played from its start to its present moment.
+    Replays,
+}
+
+/// What the page round the run shows of the present moment.
+#[derive(Clone, PartialEq, Default)]
+pub(in crate::ui) struct Moment {
+    /// The function that ran in the last step.
+    pub handler: &'static str,
+    pub prints: Vec<String>,
+    /// The name of a violated property, and what happened.
+    pub broken: Option<(Text, Text)>,
+}
+
+/// The name of the property that was violated first, and what happened.
+pub(in crate::ui) fn first_broken(properties: &[PropertyView]) -> Option<(Text, Text)> {
+    let violations = properties.iter().filter_map(|it| match &it.verdict {
+        Verdict::Violated(mark, why) => Some((mark.step, &it.name, why)),
+        _ => None,
+    });
+    let (_, name, why) = violations.min_by_key(|it| it.0)?;
+    Some((name.clone(), why.clone()))
+}
+
+struct Workshop {
+    opening: Cell<Option<Opening>>,
+    on_moment: Callback<Moment>,
+    /// True for another seed.
+    on_restart: Callback<bool>,
+}
+
+impl Host {
+    pub(in crate::ui) fn workshop(
+        opening: Opening,
+        on_moment: Callback<Moment>,
+        on_restart: Callback<bool>,
+    ) -> Self {
+        let opening = Cell::new(Some(opening));
+        Self(Rc::new(Workshop {
+            opening,
+            on_moment,
+            on_restart,
+        }))
+    }
+}
+
+impl Hosting for Workshop {
+    fn update(&self, page: &mut LessonPage, ctx: &Context<LessonPage>, msg: Msg) -> bool {
+        let revision = page.shown.revision;
+        if let Some(opening) = self.opening.take() {
+            page.open_hosted(ctx, opening);
+        }
+        match msg {
+            Msg::Act(Act::Presenter | Act::Quiz | Act::Continue | Act::StoryBack) => return false,
+            Msg::Act(Act::Rerun) => self.on_restart.emit(false),
+            Msg::Act(Act::NewSeed) => self.on_restart.emit(true),
+            Msg::Frame(_) => page.skip_silence(),
+            _ => {}
+        }
+        let has_changed = page.handle(ctx, msg);
+        if page.shown.revision != revision {
+            self.on_moment.emit(page.moment());
+        }
+        has_changed
+    }
+
+    fn view(&self, page: &LessonPage, ctx: &Context<LessonPage>) -> Html {
+        if self.opening.get().is_some() {
+            ctx.link().send_message(Msg::Here);
+            return Html::default();
+        }
+        let Some(status) = &page.shown.status else {
+            return Html::default();
+        };
+        let (links, strings) = (&page.links, page.prefs.strings());
+        html! {
+            <>
+                <section class="lesson__stage" aria-label={strings.stage_name} data-role="run"
+                    data-step={status.step.to_string()} data-digest={page.shown.digest.map(digest_hex)}
+                    data-playing={page.is_playing().to_string()} onpointerenter={|_| Chunk::Tools.ahead()}>
+                    { page.stage() }
+                </section>
+                if page.panes.inside { { page.inspector(ctx, status) } } else { { page.strip(ctx, status) } }
+                { page.hosted_dock(status) }
+                { notices(strings, &page.news.notices, &links.dismiss) }
+                if page.panes.open.is_some() { { page.of_tools(ctx, |tools| tools.overlay, &links.close) } }
+                <Live key={page.lang().tag()} text={page.news.live.clone()} />
+            </>
+        }
+    }
+}
+
+impl LessonPage {
+    fn open_hosted(&mut self, ctx: &Context<Self>, opening: Opening) {
+        (self.telling.mode, self.panes.inside) = (Mode::Free, false);
+        self.refresh();
+        let Some(status) = self.shown.status.clone() else {
+            return;
+        };
+        match opening {
+            Opening::Plays if self.shown.climax.is_none() => self.play(),
+            Opening::Replays if !self.playback.still && status.now > Micros::ZERO => {
+                // Silence is skipped, so few steps take little time however far apart they are.
+                let busy_ms = status.now.as_ms().min(u64::from(status.step) * 8);
+                self.playback.speed_milli = self
+                    .playback
+                    .usual_milli
+                    .max((busy_ms / PLAYING_S).min(1_000) as u32);
+                self.source.brought_at = Some((status.step, status.now));
+                self.replay(ctx);
+            }
+            _ => {}
+        }
+    }
+
+    /// While nothing is on its way, time closes in on the next event.
+    fn skip_silence(&mut self) {
+        let Some(run) = self
+            .run
+            .as_ref()
+            .filter(|_| self.is_playing() && self.telling.drive.is_none())
+        else {
+            return;
+        };
+        let mut run = run.borrow_mut();
+        let status = run.status();
+        if let (None, Some(next_at)) = (run.shortest_way(), status.next_at) {
+            let end = self
+                .playback
+                .until
+                .map_or(next_at, |(_, at)| at.min(next_at));
+            run.advance(status.now + Micros(end.since(status.now).0 / 16), 1);
+        }
+    }
+
+    fn moment(&self) -> Moment {
+        let Some(run) = &self.run else {
+            return Moment::default();
+        };
+        let (run, lang) = (run.borrow(), self.lang());
+        let notes = run.events(None, NOTES_SEARCHED, None, &[EventKind::Note], lang);
+        let print = |words: String| {
+            Some(words.replacen(workshop::PRINTED, "", 1)).filter(|it| *it != words)
+        };
+        let mut prints: Vec<_> = notes
+            .into_iter()
+            .filter_map(|row| print(row.words))
+            .take(PRINTS_SHOWN)
+            .collect();
+        prints.reverse();
+        Moment {
+            handler: run.handler(lang).map_or("", |handler| handler.function),
+            prints,
+            broken: first_broken(&self.shown.properties),
+        }
+    }
+
+    fn hosted_dock(&self, status: &Status) -> Html {
+        let (strings, act) = (self.prefs.strings(), &self.links.act);
+        let why = self.shown.climax.as_ref().map(|climax| climax.record);
+        html! {
+            <div class="workshop__dock">
+                { self.dock(status) }
+                if let Some(record) = why {
+                    <button type="button" class="btn" data-role="why" onclick={act.reform(move |_| Act::Why(record))}>
+                        { strings.why }
+                    </button>
+                }
+                <button type="button" class="btn btn--icon" data-role="share" aria-label={strings.share} title={strings.share}
+                    onclick={act.reform(|_| Act::Share)}>{ icon(Sign::Share) }</button>
+            </div>
+        }
+    }
+}

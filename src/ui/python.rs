@@ -1,0 +1,81 @@
+//! The browser as a host of the interpreter: `static/workshop/start.js`, from this side.
+
+use super::place;
+use js_sys::{Array, Function, Promise, Reflect, global};
+use python::{EXPORTS, Halt, Machine, Python, Runtime};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = import)]
+    fn import_module(address: &str) -> Promise;
+
+    type Instance;
+    #[wasm_bindgen(method)]
+    fn run(this: &Instance, export: usize, a: i32, b: i32, c: i32, d: i32) -> f64;
+    #[wasm_bindgen(method)]
+    fn read(this: &Instance, at: usize, to: &mut [u8]);
+    #[wasm_bindgen(method)]
+    fn write(this: &Instance, at: usize, from: &[u8]);
+}
+
+struct Hosted(Instance);
+
+impl Machine for Hosted {
+    fn call(&mut self, export: usize, [a, b, c, d]: [i32; 4]) -> Result<i32, Halt> {
+        match self.0.run(export, a, b, c, d) {
+            result if result.is_nan() => Err(Halt::Trap),
+            f64::INFINITY => Err(Halt::Host),
+            result => Ok(result as i32),
+        }
+    }
+
+    fn read(&self, at: usize, to: &mut [u8]) {
+        self.0.read(at, to);
+    }
+
+    fn write(&mut self, at: usize, from: &[u8]) {
+        self.0.write(at, from);
+    }
+}
+
+/// Calls a method of an object. `None` if it throws.
+pub(super) fn call(object: &JsValue, method: &str, args: &[JsValue]) -> Option<JsValue> {
+    let method: Function = Reflect::get(object, &method.into()).ok()?.dyn_into().ok()?;
+    method.apply(object, &args.iter().collect::<Array>()).ok()
+}
+
+/// The address of one of the workshop's files.
+pub(super) fn file(name: &str) -> String {
+    // A thread's script lies at the top of the site, as does a page that has no root.
+    let here = || {
+        let location = Reflect::get(&global(), &"location".into()).ok()?;
+        let address = Reflect::get(&location, &"href".into()).ok()?.as_string()?;
+        let path = address.split(['#', '?']).next()?;
+        Some(format!("{}/", path.rsplit_once('/')?.0))
+    };
+    format!(
+        "{}workshop/{name}",
+        place::root().or_else(here).unwrap_or_default()
+    )
+}
+
+/// What a function of `start.js` fetches.
+pub(super) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function> {
+    let module = JsFuture::from(import_module(&file("start.js")))
+        .await
+        .ok()?;
+    let promise: Promise = call(&module, function, args)?.unchecked_into();
+    JsFuture::from(promise).await.ok()?.dyn_into().ok()
+}
+
+/// Fetches the interpreter and starts it, in the page or in a thread.
+pub(super) async fn start() -> Option<Python> {
+    let names = EXPORTS.map(|(name, ..)| name).join(" ");
+    let make = fetched("python", &[names.into()]).await?;
+    Python::start(&Runtime::new(move || {
+        let instance = make.call0(&JsValue::NULL).ok()?;
+        Some(Box::new(Hosted(instance.unchecked_into())))
+    }))
+}

@@ -1,0 +1,151 @@
+//! What a student reads: the task, the functions, what is checked, and the hints.
+
+use super::with_code;
+use crate::i18n::{Lang, Text};
+use crate::lessons;
+use crate::ui::panels::tabs::{Tab, Tabs};
+use crate::ui::route::LessonRoute;
+use std::rc::Rc;
+use workshop::Assignment;
+use yew::prelude::*;
+
+#[rustfmt::skip]
+static FUNCTIONS: [(&str, Text); 14] = [
+    ("def on_first_start()", Text::new("Runs once, on an empty disk.", "磁盘为空时运行一次。")),
+    ("def on_start()", Text::new("Runs at the start, and after every crash.", "启动时和每次崩溃之后运行。")),
+    ("def on_request(req)", Text::new("A client asks. `req` is a dict, which may be kept or sent on.", "客户端发来请求。`req` 是字典，可以保存或转发。")),
+    ("def on_message(src, msg)", Text::new("Server `src` has sent `msg[\"type\"]` and its fields.", "服务器 `src` 发来了 `msg[\"type\"]` 及各字段。")),
+    ("def on_timer(name)", Text::new("A timer has run out.", "定时器到期。")),
+    ("node.x, disk.x", Text::new("A crash empties `node`, and stops all timers. `disk` survives it.", "崩溃会清空 `node` 并停掉所有定时器，`disk` 不受影响。")),
+    ("me, nodes, peers", Text::new("The number of this server, of all, and of the others.", "本服务器的编号、所有服务器的编号、其他服务器的编号。")),
+    ("send(to, \"type\", x=1)", Text::new("It may be lost, late or doubled. It travels as JSON: no sets, and keys become texts.", "消息可能丢失、迟到或重复。它以 JSON 传输：不能含集合，键会变成字符串。")),
+    ("reply(req, value)", Text::new("Answers a client. The value is optional.", "回答客户端。值可以省略。")),
+    ("set_timer(name, ms)", Text::new("Fires once, and replaces a timer of that name. `cancel_timer(name)` stops it.", "只触发一次，会取代同名的定时器。`cancel_timer(name)` 可取消它。")),
+    ("announce(\"type\", x=1)", Text::new("Tells the checks, where the task asks for it.", "在题目要求时，把情况告知检查。")),
+    ("now(), randint(a, b)", Text::new("This server's clock in milliseconds; a random whole number.", "本服务器的时钟（毫秒）；随机整数。")),
+    ("print(…)", Text::new("Appears below the editor while a run plays.", "播放时显示在编辑器下方。")),
+    ("def show()", Text::new("Optional, for the stage: `{\"role\": …, \"facts\": {…}, \"strip\": […]}`.", "可选，决定舞台上显示什么：`{\"role\": …, \"facts\": {…}, \"strip\": […]}`。")),
+];
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub assignment: &'static Assignment,
+    /// The student's own, once they were measured.
+    pub costs: Rc<[u32]>,
+    pub lang: Lang,
+}
+
+#[component]
+pub fn Brief(props: &Props) -> Html {
+    let (selected, hints, is_open) = (use_state(|| 0), use_state(|| 0), use_state(|| true));
+    let lang = props.lang;
+    let tabs = vec![
+        Tab::new("brief-task", lang.pick("Task", "题目")),
+        Tab::new("brief-functions", lang.pick("Functions", "函数")),
+        Tab::new("brief-checks", lang.pick("What is checked", "检查什么")),
+        Tab::new("brief-hints", lang.pick("Hints", "提示")),
+    ];
+    let content = match *selected {
+        0 => task(props),
+        1 => functions(lang),
+        2 => checks(props),
+        _ => staged_hints(props, &hints),
+    };
+    let on_select = {
+        let (selected, is_open) = (selected.setter(), is_open.setter());
+        Callback::from(move |place| {
+            selected.set(place);
+            is_open.set(true);
+        })
+    };
+    let (was_open, label) = (*is_open, lang.pick("Assignment", "作业"));
+    html! {
+        <section class="workshop__brief" aria-label={label} data-open={was_open.to_string()}>
+            <Tabs {label} {tabs} selected={*selected} {on_select}>{ content }</Tabs>
+            <button type="button" class="btn btn--quiet btn--small" aria-expanded={was_open.to_string()} onclick={move |_| is_open.set(!was_open)}>
+                { if was_open { lang.pick("Hide", "收起") } else { lang.pick("Show", "展开") } }
+            </button>
+        </section>
+    }
+}
+
+fn task(props: &Props) -> Html {
+    let blocks = props.assignment.sheet(props.lang).blocks;
+    let of = |is_item| {
+        blocks
+            .iter()
+            .filter(move |block| block.is_item == is_item)
+            .map(|block| with_code(block.text))
+    };
+    html! {
+        <>
+            { for of(false).map(|text| html! { <p>{ text }</p> }) }
+            <ul>{ for of(true).map(|text| html! { <li>{ text }</li> }) }</ul>
+        </>
+    }
+}
+
+fn functions(lang: Lang) -> Html {
+    let row = |(code, words): &'static (&str, Text)| html! { <><dt><code>{ *code }</code></dt><dd>{ with_code(words.get(lang)) }</dd></> };
+    html! {
+        <>
+            <p>{ lang.pick(
+                "Every server runs your program. A handler cannot wait, and no crash interrupts it.",
+                "每台服务器都运行你的程序。处理函数不能等待，也不会被崩溃打断。",
+            ) }</p>
+            <dl>{ for FUNCTIONS.iter().map(row) }</dl>
+        </>
+    }
+}
+
+fn checks(props: &Props) -> Html {
+    let (assignment, lang) = (props.assignment, props.lang);
+    let properties = assignment.properties().map(
+        |(_, name, claim)| html! { <><dt>{ name.get(lang) }</dt><dd>{ claim.get(lang) }</dd></> },
+    );
+    let costs = assignment.costs.iter().enumerate().map(|(place, cost)| {
+        html! {
+            <tr>
+                <th scope="row">{ cost.label(assignment).get(lang).to_owned() }</th>
+                <td>{ props.costs.get(place).map_or("–".to_owned(), u32::to_string) }</td>
+                <td>{ cost.reference }</td>
+                <td>{ cost.limit }</td>
+            </tr>
+        }
+    });
+    let heads = lang.pick(
+        ["Cost without faults", "Yours", "Reference", "Limit"],
+        ["无故障时的开销", "你的", "参考解", "上限"],
+    );
+    html! {
+        <>
+            <dl>{ for properties }</dl>
+            <table data-role="costs">
+                <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <tbody>{ for costs }</tbody>
+            </table>
+        </>
+    }
+}
+
+fn staged_hints(props: &Props, shown: &UseStateHandle<usize>) -> Html {
+    let (lang, count, more) = (props.lang, **shown, shown.setter());
+    let hints = props.assignment.sheet(lang).hints;
+    let lesson = lessons::abouts()
+        .iter()
+        .find(|about| about.id == props.assignment.listed().lesson);
+    let is_all = count >= hints.len();
+    html! {
+        <>
+            <ol aria-live="polite">{ for hints.iter().take(count).map(|hint| html! { <li>{ with_code(hint) }</li> }) }</ol>
+            <p class="workshop__buttons">
+                <button type="button" class="btn" data-role="hint" aria-disabled={is_all.then_some("true")} onclick={move |_| more.set(count + 1)}>
+                    { lang.pick("Show a hint", "显示一条提示") }{ format!(" ({} / {})", count.min(hints.len()), hints.len()) }
+                </button>
+                if let Some(lesson) = lesson {
+                    <a href={LessonRoute::start(lesson.id).hash()}>{ lang.pick("Lesson: ", "对应课程：") }{ lesson.title.get(lang) }</a>
+                }
+            </p>
+        </>
+    }
+}

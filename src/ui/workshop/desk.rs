@@ -1,0 +1,347 @@
+//! The page of one assignment: its draft, the run on its stage, and its check.
+
+use super::crew::Crew;
+use super::drafts::{self, Draft};
+use super::work::Done;
+use crate::i18n::{Lang, Text};
+use crate::session::Session;
+use crate::sim::Micros;
+use crate::ui::later::{Slice, next_task};
+use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
+use crate::ui::lesson_page::{OpenedRun, bring, cell};
+use crate::ui::panels::prose::Prose;
+use crate::ui::route::LessonRoute;
+use crate::ui::{picture, python, store, texts};
+use ::python::Python;
+use std::rc::Rc;
+use workshop::{Assignment, CodeLink, Program, Report, Scenario, SourceError};
+use yew::prelude::*;
+
+/// Where it is kept that the reader wants a plain text field.
+const PLAIN: &str = "workshop.plain";
+/// A mended program runs this much longer than the failure did, in case it only fails later.
+const AFTERMATH: Micros = Micros::from_s(1);
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub assignment: &'static Assignment,
+    /// The link that the page was opened with.
+    pub link: Option<Rc<CodeLink>>,
+    pub route: LessonRoute,
+    pub lang: Lang,
+}
+
+pub enum Msg {
+    Load,
+    Loaded(Option<(Python, Option<Box<dyn Session>>)>),
+    Edit(String),
+    /// Another program becomes the draft.
+    Replace(String),
+    Save,
+    TogglePlain,
+    /// True for another seed.
+    Run(bool),
+    Check,
+    Stop,
+    Worked((usize, Option<Done>)),
+    /// Plays the last failure with the program as it is now.
+    TryAgain,
+    Moment(Moment),
+}
+
+/// What the page says of the program.
+pub enum Status {
+    Loading,
+    /// The interpreter could not be fetched.
+    Missing,
+    /// The browser could not run it.
+    Unavailable,
+    Refused(SourceError),
+    /// A run that the reader plays.
+    Free,
+    Checking(Crew),
+    Checked(Report),
+    /// The last failure was played again. These are the name and the words of the property that it violated, if any.
+    Retried(Option<(Text, Text)>),
+}
+
+/// The run on the stage.
+pub struct Staged {
+    /// It differs for every run.
+    pub number: u32,
+    pub run: OpenedRun,
+    pub host: Host,
+    /// The program that it runs.
+    pub source: String,
+}
+
+/// The last failure, for trying an edit against it.
+pub struct Remembered {
+    scenario: Scenario,
+    /// Whether its acts on single messages were left out.
+    pub is_partial: bool,
+}
+
+pub struct Desk {
+    python: Option<Python>,
+    pub draft: Draft,
+    /// The program of a link, while it is shown in the draft's place.
+    pub foreign: Option<Rc<CodeLink>>,
+    pub status: Status,
+    pub staged: Option<Staged>,
+    pub moment: Moment,
+    pub failure: Option<Remembered>,
+    /// The costs that the last check measured.
+    pub costs: Rc<[u32]>,
+    pub is_plain: bool,
+    pub verdict: NodeRef,
+    seed: u64,
+}
+
+async fn load(link: Option<Rc<CodeLink>>) -> Option<(Python, Option<Box<dyn Session>>)> {
+    let python = python::start().await?;
+    let Some(link) = link else {
+        return Some((python, None));
+    };
+    let mut run = link.load(&Program::new(&python, &link.source).ok()?).ok()?;
+    let mut slice = Slice::begin();
+    while run.replay().is_some() {
+        if slice.is_over() {
+            next_task().await;
+            slice = Slice::begin();
+        }
+    }
+    Some((python, Some(run)))
+}
+
+impl Component for Desk {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        // The stage would otherwise fetch a lesson's prose.
+        for lang in Lang::ALL {
+            texts::remember(workshop::ID, lang, Prose(&[("sources", "", "")]));
+        }
+        ctx.link().send_message(Msg::Load);
+        Self {
+            python: None,
+            draft: Draft::load(ctx.props().assignment),
+            foreign: ctx.props().link.clone(),
+            status: Status::Loading,
+            staged: None,
+            moment: Moment::default(),
+            failure: None,
+            costs: Rc::default(),
+            is_plain: store::get(PLAIN).as_deref() == Some("true"),
+            verdict: NodeRef::default(),
+            seed: 1,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let is_asked = matches!(msg, Msg::Run(_) | Msg::Check | Msg::TryAgain);
+        match msg {
+            Msg::Load => {
+                self.status = Status::Loading;
+                let link = self.foreign.clone();
+                ctx.link()
+                    .send_future(async { Msg::Loaded(load(link).await) });
+            }
+            Msg::Loaded(None) => self.status = Status::Missing,
+            Msg::Loaded(Some((python, run))) => {
+                (self.python, self.status) = (Some(python), Status::Free);
+                match (run, self.foreign.clone()) {
+                    (Some(run), Some(link)) => {
+                        self.stage(ctx, run, link.source.clone(), Opening::Stands)
+                    }
+                    _ => self.run(ctx, Opening::Stands),
+                }
+            }
+            Msg::Edit(source) if self.foreign.is_none() => self.draft.edit(source),
+            Msg::Edit(_) => {}
+            Msg::Replace(source) => self.replace(ctx, source),
+            Msg::Save => self.save(ctx.props().assignment),
+            Msg::TogglePlain => {
+                self.is_plain = !self.is_plain;
+                store::set(PLAIN, if self.is_plain { "true" } else { "false" });
+            }
+            Msg::Run(is_other) => {
+                self.seed += u64::from(is_other);
+                self.run(ctx, Opening::Plays);
+            }
+            Msg::Check => self.check(ctx),
+            Msg::Stop => self.status = Status::Free,
+            Msg::Worked((thread, done)) => self.worked(ctx, thread, done),
+            Msg::TryAgain => self.try_again(ctx),
+            Msg::Moment(moment) if moment == self.moment => return false,
+            Msg::Moment(moment) => self.observe(moment),
+        }
+        // On a phone the stage lies below the editor.
+        if let Some(verdict) = self.verdict.cast().filter(|_| is_asked) {
+            bring(&verdict);
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        self.page(ctx)
+    }
+}
+
+impl Desk {
+    /// The program in the editor.
+    pub fn source(&self) -> &str {
+        self.foreign
+            .as_ref()
+            .map_or(&self.draft.source, |link| &link.source)
+    }
+
+    /// Whether the stage runs another program than the editor shows.
+    pub fn is_edited(&self) -> bool {
+        let clean = workshop::clean_source(self.source()).ok();
+        self.staged.as_ref().map(|staged| &staged.source) != clean.as_ref()
+    }
+
+    fn compile(&mut self, source: String) -> Option<Program> {
+        let compiled = Program::new(self.python.as_ref()?, &source);
+        compiled
+            .map_err(|error| self.status = Status::Refused(error))
+            .ok()
+    }
+
+    fn stage(
+        &mut self,
+        ctx: &Context<Self>,
+        run: Box<dyn Session>,
+        source: String,
+        opening: Opening,
+    ) {
+        if self
+            .python
+            .as_ref()
+            .is_some_and(|python| python.runtime().take_failure())
+        {
+            self.status = Status::Unavailable;
+            return;
+        }
+        self.moment = Moment::default();
+        self.staged = Some(Staged {
+            number: self.staged.as_ref().map_or(0, |staged| staged.number + 1),
+            run: OpenedRun(cell(run)),
+            host: Host::workshop(
+                opening,
+                ctx.link().callback(Msg::Moment),
+                ctx.link().callback(Msg::Run),
+            ),
+            source,
+        });
+    }
+
+    fn run(&mut self, ctx: &Context<Self>, opening: Opening) {
+        if let Some(program) = self.compile(self.source().to_owned()) {
+            self.status = Status::Free;
+            let run = Scenario::fresh(self.seed).play(ctx.props().assignment, &program);
+            self.stage(ctx, run, program.source().to_owned(), opening);
+        }
+    }
+
+    fn observe(&mut self, moment: Moment) {
+        let is_new = moment.broken.is_some() && self.moment.broken.is_none();
+        if let (true, Status::Free, Some(staged)) = (is_new, &self.status, &self.staged) {
+            let (scenario, is_partial) = Scenario::of(&**staged.run.0.borrow());
+            // A program that does not even start is no failure to keep in place of another.
+            if scenario.until > Micros::ZERO {
+                self.failure = Some(Remembered {
+                    scenario,
+                    is_partial,
+                });
+            }
+        }
+        self.moment = moment;
+    }
+
+    fn replace(&mut self, ctx: &Context<Self>, source: String) {
+        self.draft.replace(source);
+        if self.foreign.take().is_some() {
+            // A reload then opens the draft, and not the link again.
+            let address = super::address(&ctx.props().route, Some(ctx.props().assignment.id));
+            let history = web_sys::window().and_then(|window| window.history().ok());
+            history.map(|it| it.replace_state_with_url(&"".into(), "", Some(&address)));
+        }
+    }
+
+    fn save(&self, assignment: &Assignment) {
+        // The grader reads the assignment from this line.
+        let head = format!("# netsplit: {}\n", assignment.id);
+        let source = self.source();
+        picture::save(
+            &format!("{}.py", assignment.id),
+            &format!("{head}{}", source.strip_prefix(&head).unwrap_or(source)),
+        );
+    }
+
+    fn check(&mut self, ctx: &Context<Self>) {
+        if let Some(program) = self.compile(self.source().to_owned()) {
+            let crew = Crew::start(
+                ctx.props().assignment,
+                program.source().to_owned(),
+                ctx.link().callback(Msg::Worked),
+            );
+            self.status = crew.map_or(Status::Unavailable, Status::Checking);
+        }
+    }
+
+    fn worked(&mut self, ctx: &Context<Self>, thread: usize, done: Option<Done>) {
+        let Status::Checking(crew) = &mut self.status else {
+            return;
+        };
+        match done.ok_or(()).and_then(|done| crew.take(thread, done)) {
+            Ok(None) => {}
+            Ok(Some(report)) => {
+                let source = crew.source.clone();
+                self.conclude(ctx, report, &source);
+            }
+            Err(()) => self.status = Status::Unavailable,
+        }
+    }
+
+    fn conclude(&mut self, ctx: &Context<Self>, report: Report, source: &str) {
+        let (assignment, Some(program)) = (ctx.props().assignment, self.compile(source.to_owned()))
+        else {
+            return;
+        };
+        let (scenario, opening) = match &report.failure {
+            Some(failure) => (failure.scenario.clone(), Opening::Replays),
+            None => (Scenario::fresh(self.seed), Opening::Stands),
+        };
+        let run = scenario.play(assignment, &program);
+        if report.failure.is_none() {
+            self.failure = None;
+            if let (None, Ok(link)) = (&self.foreign, run.link()) {
+                drafts::keep_passed(assignment.id, &link);
+            }
+        } else if run.just_broken().is_some() && scenario.until > Micros::ZERO {
+            self.failure = Some(Remembered {
+                scenario,
+                is_partial: false,
+            });
+        }
+        self.costs = report.costs.clone().into();
+        self.status = Status::Checked(report);
+        self.stage(ctx, run, source.to_owned(), opening);
+    }
+
+    fn try_again(&mut self, ctx: &Context<Self>) {
+        let (Some(program), Some(failure)) =
+            (self.compile(self.source().to_owned()), &self.failure)
+        else {
+            return;
+        };
+        let mut scenario = failure.scenario.clone();
+        scenario.until += AFTERMATH;
+        let run = scenario.play(ctx.props().assignment, &program);
+        self.status = Status::Retried(first_broken(&run.properties()));
+        self.stage(ctx, run, program.source().to_owned(), Opening::Replays);
+    }
+}

@@ -1,0 +1,80 @@
+//! A student's programs in the browser's storage. A draft that is replaced, other than by typing, is kept as an earlier one.
+
+use crate::ui::store;
+use workshop::Assignment;
+
+/// So many earlier drafts of each assignment are kept.
+const EARLIER_MAX: usize = 10;
+/// No program holds this.
+const BETWEEN: &str = "\0";
+
+fn key(kind: &str, assignment: &str) -> String {
+    format!("{}.{kind}.{assignment}", workshop::ID)
+}
+
+pub fn has_passed(assignment: &str) -> bool {
+    store::get(&key("passed", assignment)).is_some()
+}
+
+/// Keeps the link of a program in which the check found no failure, to be handed in.
+pub fn keep_passed(assignment: &str, link: &str) {
+    store::set(&key("passed", assignment), link);
+}
+
+/// The draft of one assignment.
+pub struct Draft {
+    assignment: &'static Assignment,
+    pub source: String,
+    /// False once the browser has refused to store it.
+    pub is_kept: bool,
+}
+
+impl Draft {
+    pub fn load(assignment: &'static Assignment) -> Self {
+        let stored = store::get(&key("draft", assignment.id));
+        let source = stored.unwrap_or_else(|| assignment.starter.to_owned());
+        Self {
+            assignment,
+            source,
+            is_kept: true,
+        }
+    }
+
+    pub fn edit(&mut self, source: String) {
+        let key = key("draft", self.assignment.id);
+        match store::get(&key) {
+            // Another tab has written it.
+            Some(other) if other != self.source => self.is_kept = self.set_aside(&other),
+            Some(_) => self.is_kept = true,
+            None => store::ask_to_persist(),
+        }
+        self.is_kept &= store::set(&key, &source);
+        self.source = source;
+    }
+
+    pub fn replace(&mut self, source: String) {
+        let is_set_aside = source == self.source || self.set_aside(&self.source);
+        self.edit(source);
+        self.is_kept &= is_set_aside;
+    }
+
+    /// The latest first.
+    pub fn earlier(&self) -> Vec<String> {
+        let all = store::get(&key("earlier", self.assignment.id)).unwrap_or_default();
+        all.split(BETWEEN)
+            .filter(|it| !it.is_empty())
+            .map(str::to_owned)
+            .collect()
+    }
+
+    fn set_aside(&self, source: &str) -> bool {
+        if source == self.assignment.starter {
+            return true;
+        }
+        let mut all = self.earlier();
+        all.retain(|earlier| earlier != source);
+        all.insert(0, source.replace(BETWEEN, ""));
+        all.truncate(EARLIER_MAX);
+        store::set(&key("earlier", self.assignment.id), &all.join(BETWEEN))
+    }
+}

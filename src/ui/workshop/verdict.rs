@@ -1,0 +1,197 @@
+//! The band above the stage, which says how the program is doing.
+
+use super::address;
+use super::crew::Crew;
+use super::desk::{Desk, Msg, Status};
+use super::view::button;
+use crate::i18n::{Lang, Text, say};
+use workshop::{LISTED, RUNS_DEFAULT, Report};
+use yew::prelude::*;
+
+/// A tone for the style sheet, a headline, and what follows it.
+struct Said(&'static str, String, Html);
+
+fn paragraph(words: &str) -> Html {
+    html! { <p>{ words }</p> }
+}
+
+impl Desk {
+    /// The name and the words of the violation that the page is about.
+    pub(super) fn broken(&self) -> Option<(&Text, &Text)> {
+        let of_moment = self.moment.broken.as_ref().map(|(name, why)| (name, why));
+        match &self.status {
+            Status::Checked(Report {
+                failure: Some(it), ..
+            }) => Some((&it.name, &it.why)),
+            Status::Retried(Some((name, why))) => Some((name, why)),
+            Status::Free | Status::Checked(_) | Status::Retried(None) => of_moment,
+            _ => None,
+        }
+    }
+
+    pub(super) fn verdict(&self, ctx: &Context<Self>) -> Html {
+        let Said(tone, headline, more) = self.said(ctx);
+        html! {
+            <div ref={&self.verdict} class="workshop__verdict" data-role="verdict" data-tone={tone} tabindex="0" role="group"
+                aria-label={ctx.props().lang.pick("Result", "结果")}>
+                <div role="status">
+                    <h2>{ headline }</h2>
+                    if !matches!(self.status, Status::Checking(_)) { { more.clone() } }
+                </div>
+                // Progress is not read out at every change.
+                if let Status::Checking(_) = self.status { { more } }
+            </div>
+        }
+    }
+
+    fn said(&self, ctx: &Context<Self>) -> Said {
+        let lang = ctx.props().lang;
+        let said = |tone, en, zh, more| Said(tone, lang.pick::<&str>(en, zh).to_owned(), more);
+        if let Some((name, why)) = self.broken() {
+            let name = name.get(lang);
+            let headline = match &self.status {
+                Status::Checked(report) if report.failure.is_some() && report.runs > 0 => {
+                    say!(
+                        lang,
+                        "Broken in run {0}: {name}",
+                        "第 {0} 次运行违反了：{name}",
+                        report.runs
+                    )
+                }
+                Status::Checked(report) if report.failure.is_some() => say!(
+                    lang,
+                    "Broken without any fault: {name}",
+                    "没有故障就违反了：{name}"
+                ),
+                Status::Retried(Some(_)) => say!(lang, "Still broken: {name}", "仍被违反：{name}"),
+                _ => say!(lang, "Broken: {name}", "被违反：{name}"),
+            };
+            return Said(
+                "bad",
+                headline,
+                html! { <>{ paragraph(why.get(lang)) }{ self.partial(lang) }</> },
+            );
+        }
+        match &self.status {
+            Status::Loading => said(
+                "busy",
+                "Loading Python…",
+                "正在加载 Python……",
+                Html::default(),
+            ),
+            Status::Missing => said(
+                "bad",
+                "Python could not be loaded",
+                "Python 未能加载",
+                html! {
+                    <p>
+                        { lang.pick("Check the connection. A site that was built without Python needs ", "请检查网络连接。如果网站构建时缺少 Python，请运行 ") }
+                        <code>{ "cargo xtask workshop" }</code>{ lang.pick(". ", "。") }
+                        { button(ctx, "btn btn--link", "reload", lang.strings().try_again, || Msg::Load) }
+                    </p>
+                },
+            ),
+            Status::Unavailable => said(
+                "bad",
+                "The browser could not run Python",
+                "浏览器无法运行 Python",
+                paragraph(lang.pick(
+                    "That says nothing about your program. Reload the page.",
+                    "这与你的程序无关。请刷新页面。",
+                )),
+            ),
+            Status::Refused(error) => Said("bad", error.words(lang), Html::default()),
+            Status::Checking(crew) => checking(ctx, crew),
+            Status::Checked(report) => self.passed(ctx, report),
+            Status::Retried(_) => said(
+                "good",
+                "Your program survives that failure",
+                "你的程序挺过了那次失败",
+                html! {
+                    <>{ paragraph(lang.pick("Press Check to look for others.", "点“检查”，看看还有没有别的失败。")) }{ self.partial(lang) }</>
+                },
+            ),
+            Status::Free => Said(
+                "plain",
+                say!(lang, "Run it, then break it", "先运行，再破坏"),
+                paragraph(&say!(
+                    lang,
+                    "Run plays your program here. Check tries it in {RUNS_DEFAULT} runs with faults, and plays the smallest failure that it finds.",
+                    "“运行”在这里播放你的程序。“检查”在故障下运行 {RUNS_DEFAULT} 次，并播放找到的最小失败。"
+                )),
+            ),
+        }
+    }
+
+    fn partial(&self, lang: Lang) -> Html {
+        let is_partial = self
+            .failure
+            .as_ref()
+            .is_some_and(|failure| failure.is_partial);
+        let words = lang.pick(
+            "What you did to single messages is left out, since this program may send others.",
+            "对单条消息的操作已略去，因为这个程序发送的消息可能不同。",
+        );
+        html! { if is_partial && matches!(self.status, Status::Retried(_)) { { paragraph(words) } } }
+    }
+
+    fn passed(&self, ctx: &Context<Self>, report: &Report) -> Said {
+        let (props, lang) = (ctx.props(), ctx.props().lang);
+        let costs = props
+            .assignment
+            .costs
+            .iter()
+            .zip(&report.costs)
+            .map(|(cost, own)| {
+                let (label, reference) = (cost.label(props.assignment), cost.reference);
+                say!(
+                    lang,
+                    "{0}: {own} (reference: {reference}). ",
+                    "{0}：{own}（参考解：{reference}）。",
+                    label.get(lang)
+                )
+            });
+        let next = LISTED
+            .iter()
+            .skip_while(|it| it.id != props.assignment.id)
+            .nth(1);
+        let more = html! {
+            <p>
+                if self.is_edited() { <strong>{ lang.pick("You have edited the program since. ", "之后你又修改过程序。") }</strong> }
+                { for costs }
+                if let Some(next) = next {
+                    <a href={address(&props.route, Some(next.id))}>{ lang.pick("Next: ", "下一题：") }{ next.title.get(lang) }</a>
+                }
+            </p>
+        };
+        Said(
+            "good",
+            say!(
+                lang,
+                "No failure in {0} runs",
+                "{0} 次运行中没有发现失败",
+                report.runs
+            ),
+            more,
+        )
+    }
+}
+
+fn checking(ctx: &Context<Desk>, crew: &Crew) -> Said {
+    let lang = ctx.props().lang;
+    let headline = match crew.has_found() {
+        true => lang.pick(
+            "Found a failure. Making it smaller…",
+            "发现了失败，正在缩小……",
+        ),
+        false => lang.pick("Looking for a failure…", "正在寻找失败……"),
+    };
+    let more = html! {
+        <p class="workshop__progress">
+            <progress max={RUNS_DEFAULT.to_string()} value={crew.passed.to_string()} aria-label={headline} />
+            { format!("{} / {RUNS_DEFAULT}", crew.passed) }
+            { button(ctx, "btn", "stop", lang.pick("Stop", "停止"), || Msg::Stop) }
+        </p>
+    };
+    Said("busy", headline.to_owned(), more)
+}

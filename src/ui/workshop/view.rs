@@ -1,0 +1,160 @@
+//! How the page of an assignment is composed.
+
+use super::brief::Brief;
+use super::desk::{Desk, Msg, Status};
+use super::editor::Editor;
+use super::{TITLE, address};
+use crate::i18n::{Lang, say};
+use crate::ui::icons::{Sign, icon};
+use crate::ui::lesson_page::LessonPage;
+use crate::ui::python;
+use crate::ui::route::LessonRoute;
+use crate::ui::shell::Shell;
+use workshop::{LISTED, Listed};
+use yew::prelude::*;
+
+/// A button that sends a message.
+pub fn button(
+    ctx: &Context<Desk>,
+    class: &'static str,
+    role: &'static str,
+    words: &str,
+    msg: impl Fn() -> Msg + 'static,
+) -> Html {
+    html! { <button type="button" {class} data-role={role} onclick={ctx.link().callback(move |_| msg())}>{ words }</button> }
+}
+
+impl Desk {
+    pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
+        let (props, lang) = (ctx.props(), ctx.props().lang);
+        if props.route.embed {
+            return match &self.staged {
+                Some(staged) => {
+                    html! { <LessonPage route={props.route.clone()} opened={staged.run.clone()} /> }
+                }
+                None => html! { <main class="page">{ self.verdict(ctx) }</main> },
+            };
+        }
+        let title = props.assignment.listed().title.get(lang);
+        let entry = |it: &Listed| {
+            html! {
+                <li><a class="btn btn--quiet" href={address(&props.route, Some(it.id))}>{ it.title.get(lang).to_owned() }</a></li>
+            }
+        };
+        let picker = html! { <ol class="picker__cards" aria-label={TITLE.get(lang)}>{ for LISTED.iter().map(entry) }</ol> };
+        let stage = self.staged.iter().map(|staged| html! {
+            <LessonPage key={staged.number} route={LessonRoute::start(workshop::ID)} opened={staged.run.clone()} host={staged.host.clone()} />
+        });
+        html! {
+            <Shell class="workshop" {title} subtitle={TITLE.get(lang)} {picker} more={self.menu(ctx)}
+                course={props.route.course.clone().map(AttrValue::from)}>
+                <h1 class="unseen">{ title }</h1>
+                <div class="workshop__desk">
+                    <Brief assignment={props.assignment} costs={self.costs.clone()} {lang} />
+                    { self.code(ctx) }
+                </div>
+                <div class="workshop__run">{ self.verdict(ctx) }{ for stage }</div>
+            </Shell>
+        }
+    }
+
+    /// The editor, with what was printed and the buttons.
+    fn code(&self, ctx: &Context<Self>) -> Html {
+        let (lang, is_edited) = (ctx.props().lang, self.is_edited());
+        let why = self.broken().map(|(_, why)| why).filter(|_| !is_edited);
+        let mark = why.and_then(|why| Some((workshop::line_of(why)?, why.get(lang).to_owned())));
+        let submit = ctx.link().callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Run(false)
+        });
+        let is_off = matches!(self.status, Status::Loading | Status::Missing);
+        html! {
+            <form class="workshop__code" onsubmit={submit}>
+                { self.caution(ctx) }
+                <Editor source={self.source().to_owned()} label={lang.pick("Your program, in Python", "你的 Python 程序")} {mark}
+                    light={if is_edited { "" } else { self.moment.handler }} is_locked={self.foreign.is_some()}
+                    is_plain={self.is_plain} on_change={ctx.link().callback(Msg::Edit)} />
+                if !self.moment.prints.is_empty() {
+                    <pre class="workshop__prints" data-role="prints">{ self.moment.prints.join("\n") }</pre>
+                }
+                <div class="workshop__buttons">
+                    <button type="submit" class="btn" data-role="run-program" title="Ctrl+Enter" disabled={is_off}>
+                        { icon(Sign::Play) }{ lang.pick("Run", "运行") }
+                    </button>
+                    <button type="button" class="btn btn--primary" data-role="check" disabled={is_off}
+                        onclick={ctx.link().callback(|_| Msg::Check)}>{ lang.pick("Check", "检查") }</button>
+                    if self.failure.is_some() {
+                        { button(ctx, "btn", "try-again", lang.pick("Try that failure again", "再试一次那个失败"), || Msg::TryAgain) }
+                    }
+                    if !self.is_plain {
+                        <small>{ lang.pick("Esc, then Tab, leaves the editor.", "先按 Esc 再按 Tab 可离开编辑器。") }</small>
+                    }
+                </div>
+            </form>
+        }
+    }
+
+    /// Says whose program this is, or that it cannot be kept.
+    fn caution(&self, ctx: &Context<Self>) -> Html {
+        let (props, lang) = (ctx.props(), ctx.props().lang);
+        if let Some(link) = &self.foreign {
+            let source = link.source.clone();
+            return html! {
+                <div class="banner" data-role="foreign">
+                    <p>
+                        { lang.pick("This program came with the link. Your own draft is unchanged.", "这个程序来自链接，你自己的草稿没有改动。") }
+                        if !link.is_same_language {
+                            { lang.pick(" It was written for another version of this Python, so its run may differ.", "它是用另一个版本的 Python 写的，运行结果可能不同。") }
+                        }
+                    </p>
+                    <a class="btn" href={address(&props.route, Some(props.assignment.id))}>{ lang.pick("Open my draft", "打开我的草稿") }</a>
+                    { button(ctx, "btn", "adopt", lang.pick("Edit this one", "编辑这个程序"), move || Msg::Replace(source.clone())) }
+                </div>
+            };
+        }
+        html! {
+            if !self.draft.is_kept {
+                <div class="banner" role="alert">
+                    <p>{ lang.pick("This browser does not keep your draft.", "这个浏览器无法保存你的草稿。") }</p>
+                    { button(ctx, "btn", "rescue", save_words(lang), || Msg::Save) }
+                </div>
+            }
+        }
+    }
+
+    /// The page's own part of the bar's menu.
+    fn menu(&self, ctx: &Context<Self>) -> Html {
+        let (assignment, lang) = (ctx.props().assignment, ctx.props().lang);
+        let earlier = (1..)
+            .zip(self.draft.earlier())
+            .map(|(place, source): (u32, String)| {
+                let lines = source.lines().count();
+                let words = say!(
+                    lang,
+                    "Earlier draft {place} ({lines} lines)",
+                    "较早的草稿 {place}（{lines} 行）"
+                );
+                button(ctx, "btn btn--quiet", "earlier", &words, move || {
+                    Msg::Replace(source.clone())
+                })
+            });
+        html! {
+            <>
+                { button(ctx, "btn btn--quiet", "save", save_words(lang), || Msg::Save) }
+                <a class="btn btn--quiet" href={python::file("netsplit.pyi")} download="netsplit.pyi">
+                    { lang.pick("Types for your own editor", "供你自己的编辑器使用的类型文件") }
+                </a>
+                { button(ctx, "btn btn--quiet", "starter", lang.pick("Back to the starter", "恢复初始代码"), || Msg::Replace(assignment.starter.to_owned())) }
+                { for earlier }
+                <label class="check">
+                    <input type="checkbox" data-role="plain" checked={self.is_plain} onchange={ctx.link().callback(|_| Msg::TogglePlain)} />
+                    <span>{ lang.pick("Plain text field", "使用普通文本框") }</span>
+                </label>
+            </>
+        }
+    }
+}
+
+fn save_words(lang: Lang) -> &'static str {
+    lang.pick("Save as a file", "保存为文件")
+}
