@@ -20,7 +20,7 @@ import { serve } from './server.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const PICTURES = join(ROOT, 'test-results');
-const TOPICS = ['collector', 'arrival', 'door', 'flow', 'story', 'telling', 'guidance', 'candour', 'cards', 'links', 'faults', 'stage', 'legible', 'keyboard', 'phone', 'languages', 'appearance', 'hardship', 'chunks', 'access', 'every', 'inspector', 'measure', 'pages', 'term', 'scorm', 'history', 'search', 'build', 'hosts', 'limits', 'late', 'browsers'];
+const TOPICS = ['collector', 'arrival', 'door', 'flow', 'story', 'telling', 'guidance', 'candour', 'cards', 'links', 'faults', 'stage', 'legible', 'keyboard', 'phone', 'languages', 'appearance', 'hardship', 'chunks', 'access', 'every', 'inspector', 'measure', 'pages', 'term', 'scorm', 'history', 'search', 'workshop', 'build', 'hosts', 'limits', 'late', 'browsers'];
 
 /** The tests that also run in Firefox, by parts of their names. */
 const IN_FIREFOX = [
@@ -32,6 +32,7 @@ const IN_FIREFOX = [
   'links: every lesson has the digest',
   'search: the smallest run from the start',
   'hosts: a new version keeps',
+  'workshop: every assignment has the digest',
 ];
 
 /** The short pass, by parts of names. These need no chunks, pre-rendered pages, service worker or policy, and make few visits. */

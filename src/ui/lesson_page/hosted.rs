@@ -138,6 +138,7 @@ impl Hosting for Workshop {
 impl LessonPage {
     fn open_hosted(&mut self, ctx: &Context<Self>, opening: Opening) {
         (self.telling.mode, self.panes.inside) = (Mode::Free, false);
+        self.panes.coach &= opening == Opening::Plays;
         self.refresh();
         let Some(status) = self.shown.status.clone() else {
             return;
@@ -204,16 +205,18 @@ impl LessonPage {
         let (strings, act) = (self.prefs.strings(), &self.links.act);
         let why = self.shown.climax.as_ref().map(|climax| climax.record);
         html! {
-            <div class="workshop__dock">
-                { self.dock(status) }
-                if let Some(record) = why {
-                    <button type="button" class="btn" data-role="why" onclick={act.reform(move |_| Act::Why(record))}>
-                        { strings.why }
-                    </button>
-                }
-                <button type="button" class="btn btn--icon" data-role="share" aria-label={strings.share} title={strings.share}
-                    onclick={act.reform(|_| Act::Share)}>{ icon(Sign::Share) }</button>
-            </div>
+            <>
+                <div class="workshop__dock">{ self.dock(status) }</div>
+                <div class="workshop__acts">
+                    if let Some(record) = why {
+                        <button type="button" class="btn" data-role="why" onclick={act.reform(move |_| Act::Why(record))}>
+                            { strings.why }
+                        </button>
+                    }
+                    <button type="button" class="btn btn--quiet btn--icon" data-role="share" aria-label={strings.share} title={strings.share}
+                        onclick={act.reform(|_| Act::Share)}>{ icon(Sign::Share) }</button>
+                </div>
+            </>
         }
     }
 }

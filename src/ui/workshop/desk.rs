@@ -3,8 +3,9 @@
 use super::crew::Crew;
 use super::drafts::{self, Draft};
 use super::work::Done;
-use crate::i18n::{Lang, Text};
-use crate::session::Session;
+use crate::i18n::{Lang, Text, say};
+use crate::session::script::INPUTS_MAX;
+use crate::session::{EventKind, EventRow, Session};
 use crate::sim::Micros;
 use crate::ui::later::{Slice, next_task};
 use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
@@ -73,6 +74,8 @@ pub struct Staged {
     pub host: Host,
     /// The program that it runs.
     pub source: String,
+    /// Its faults and repairs with their times, in each language.
+    pub faults: [Vec<String>; 2],
 }
 
 /// The last failure, for trying an edit against it.
@@ -226,7 +229,13 @@ impl Desk {
             return;
         }
         self.moment = Moment::default();
+        let faults = Lang::ALL.map(|lang| {
+            let rows = run.events(None, INPUTS_MAX, None, &[EventKind::Fault], lang);
+            let told = |row: &EventRow| say!(lang, "{} at {}", "{}（{}）", row.words, row.at);
+            rows.iter().rev().map(told).collect()
+        });
         self.staged = Some(Staged {
+            faults,
             number: self.staged.as_ref().map_or(0, |staged| staged.number + 1),
             run: OpenedRun(cell(run)),
             host: Host::workshop(

@@ -8,6 +8,8 @@ use crate::i18n::{Lang, Text, say};
 use workshop::{LISTED, RUNS_DEFAULT, Report};
 use yew::prelude::*;
 
+const FAULTS_SHOWN: usize = 6;
+
 /// A tone for the style sheet, a headline, and what follows it.
 struct Said(&'static str, String, Html);
 
@@ -69,7 +71,7 @@ impl Desk {
             return Said(
                 "bad",
                 headline,
-                html! { <>{ paragraph(why.get(lang)) }{ self.partial(lang) }</> },
+                html! { <>{ paragraph(why.get(lang)) }{ self.faults(lang) }{ self.partial(lang) }</> },
             );
         }
         match &self.status {
@@ -121,6 +123,23 @@ impl Desk {
                 )),
             ),
         }
+    }
+
+    /// The faults of the run that was staged.
+    fn faults(&self, lang: Lang) -> Option<Html> {
+        let [en, zh] = &self.staged.as_ref()?.faults;
+        let all = lang.pick(en, zh);
+        let first = all.iter().take(FAULTS_SHOWN).map(String::as_str);
+        let told: Vec<_> = first
+            .chain((all.len() > FAULTS_SHOWN).then_some("…"))
+            .collect();
+        let words = say!(
+            lang,
+            "Faults and repairs: {}",
+            "故障与修复：{}",
+            told.join(lang.pick("; ", "；"))
+        );
+        (!all.is_empty()).then(|| html! { <small data-role="faults">{ words }</small> })
     }
 
     fn partial(&self, lang: Lang) -> Html {

@@ -15,6 +15,7 @@ use kit::{NOBODY, blank, placed, row};
 
 /// From so many servers on, they are dots.
 const CROWD: u16 = 10;
+const VALUE_CHARS: usize = 14;
 const NAMES_MAX: usize = 2_000;
 
 /// A program's name for a variable, which the stage takes only as a static text. At most 200 KB are kept.
@@ -77,7 +78,7 @@ fn client_facts(world: &World<Workshop>, id: NodeId, lang: Lang) -> Vec<Fact> {
 /// What `show()` gives; without it, the node's variables.
 fn server_facts(look: &Look) -> Vec<Fact> {
     let fact = |(name, value): &(String, String)| {
-        Fact::words(kept_name(name), kept_name(name), cut(value, 40))
+        Fact::words(kept_name(name), kept_name(name), cut(value, VALUE_CHARS))
     };
     let mut facts: Vec<Fact> = look.facts.iter().take(3).map(fact).collect();
     if !look.strip.is_empty() {
@@ -94,14 +95,16 @@ fn server_facts(look: &Look) -> Vec<Fact> {
         ));
     }
     if facts.is_empty() {
-        facts.extend(look.disk.iter().take(3).map(|it| fact(it).on_disk()));
-        facts.extend(
-            look.memory
-                .iter()
-                .filter(|it| it.0 != "role")
-                .take(3)
-                .map(fact),
-        );
+        let on_disk = look.disk.iter().map(|it| (it, true));
+        let in_memory = look.memory.iter().filter(|it| it.0 != "role");
+        let all = on_disk.chain(in_memory.map(|it| (it, false)));
+        // Values that can be read whole come first.
+        let (short, long): (Vec<_>, Vec<_>) = all.partition(|(it, _)| it.1.len() <= VALUE_CHARS);
+        for (variable, is_on_disk) in short.into_iter().chain(long).take(6) {
+            let mut fact = fact(variable);
+            fact.durable = is_on_disk;
+            facts.push(fact);
+        }
     }
     facts
 }
@@ -126,8 +129,8 @@ impl Picture for Bench {
             1 => servers(Form::Line, Spot::new([0.92, 0.5, 0.92, 0.5], 230.0, 3), Spot::new([0.5, 0.0, 0.5, 0.0], 240.0, 3)),
             CROWD.. => servers(Form::Ring, Spot::dots([0.27, 0.03, 0.98, 0.98]), Spot::dots([0.02, 0.03, 0.98, 0.74]))
                 .captioned(lang.pick("Servers", "服务器")),
-            5.. => servers(Form::Ring, Spot::new([0.27, 0.0, 1.0, 1.0], 156.0, 2), Spot::new([0.0, 0.0, 1.0, 0.76], 116.0, 1)),
-            _ => servers(Form::Ring, Spot::new([0.32, 0.0, 1.0, 1.0], 176.0, 3), Spot::new([0.0, 0.0, 1.0, 0.72], 136.0, 2)),
+            5.. => servers(Form::Ring, Spot::new([0.27, 0.0, 1.0, 1.0], 156.0, 2), Spot::new([0.0, 0.0, 1.0, 0.68], 122.0, 1)),
+            _ => servers(Form::Ring, Spot::new([0.32, 0.0, 1.0, 1.0], 176.0, 3), Spot::new([0.0, 0.0, 1.0, 0.6], 128.0, 2)),
         };
         let (wide, tall) = (Spot::new([0.0, 0.06, 0.0, 0.94], 132.0, 1), Spot::new([0.0, 1.0, 1.0, 1.0], 118.0, 1));
         vec![servers, Zone::new(Form::Line, (count..count + clients).map(NodeId), wide, tall)]

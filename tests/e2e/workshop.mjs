@@ -1,0 +1,192 @@
+// The workshop: a student writes a node in Python, and watches it fail.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { findings } from './access.mjs';
+import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
+
+const TESTS = join(import.meta.dirname, '../../crates/workshop/tests');
+const ELECTION = await readFile(join(TESTS, 'solutions/election/reference.py'), 'utf8');
+/** A vote that arrives twice counts twice. */
+const WRONG = ELECTION.replace('node.votes = {me}', 'node.votes = [me]').replace('votes.add(', 'votes.append(');
+/** 500 runs on a busy machine. */
+const CHECK_MS = 200_000;
+
+const role = (page, name) => page.locator(`[data-role=${name}]`);
+const draft = (page, id) => page.evaluate((key) => localStorage.getItem(key), `netsplit.workshop.draft.${id}`);
+
+async function open(visits, query, options = {}) {
+  const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: `#/lesson/workshop?${query}`, ...options });
+  await ready(lesson.page);
+  return lesson;
+}
+
+async function ready(page) {
+  await page.locator('.cm-content').waitFor();
+  await role(page, 'run').waitFor();
+}
+
+/** Replaces the program, as an input method would: without the editor's own indenting. */
+async function type(page, source) {
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(source);
+}
+
+async function verdict(page, words, timeout) {
+  await role(page, 'verdict').getByText(words).waitFor({ timeout });
+}
+
+async function fromMenu(page, name) {
+  await role(page, 'menu').locator('> button').click();
+  await role(page, name).first().click();
+}
+
+async function sharedAddress(page) {
+  await role(page, 'share').click();
+  const address = await page.locator('dialog[open] textarea').first().inputValue();
+  await page.keyboard.press('Escape');
+  return address;
+}
+
+export default {
+  async 'a wrong election has its failure played, is mended and passes'(visits) {
+    const { page } = await open(visits, 'task=election');
+    await type(page, WRONG);
+    await role(page, 'check').click();
+    await verdict(page, /Broken in run \d+: One leader a term/, CHECK_MS);
+    await verdict(page, /S\d and S\d both lead term \d+/);
+    await page.locator('[data-role=run][data-playing=true]').waitFor();
+    await page.locator('.stage--broken').waitFor({ timeout: 60_000 });
+    assert.match(await page.locator('.cm-content').innerText(), /on_message/, 'the handler that ran is in sight');
+    await role(page, 'why').click();
+    await page.locator('.why').getByText(/vote\(term=\d+\)/).first().waitFor();
+    await role(page, 'try-again').click();
+    await verdict(page, 'Still broken');
+    await type(page, ELECTION);
+    await role(page, 'try-again').click();
+    await verdict(page, 'survives that failure');
+    await role(page, 'check').click();
+    await verdict(page, 'No failure in 500 runs', CHECK_MS);
+    await page.evaluate(() => (location.hash = '#/lesson/workshop'));
+    assert.match(await page.locator('li:has(.workshop__passed)').innerText(), /Elect a leader/);
+  },
+
+  async 'every assignment has the digest that it has natively'(visits) {
+    const rows = (await readFile(join(TESTS, 'digests.txt'), 'utf8')).trim().split('\n').map((line) => line.split(' '));
+    assert.equal(rows.length, 10);
+    const { page } = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/workshop' });
+    for (const [id, digest, link] of rows) {
+      await page.evaluate((link) => (location.hash = `#/lesson/workshop?run=${link}`), link);
+      await page.locator(`[data-role=run][data-digest="${digest}"]`).waitFor().catch(() => assert.fail(`${id} has another digest`));
+    }
+  },
+
+  async 'errors and runaways name their line, and what is printed stays text'(visits) {
+    const { page } = await open(visits, 'task=exactly-once', { lang: 'zh' });
+    for (const [source, words] of [
+      ['def on_start()：\n    pass\n', /第 1 行.*全角标点/],
+      ['def on_start():\n    while True:\n        pass\n', /第 [23] 行.*没有结束/],
+      ['import js\n', /第 1 行.*无法访问浏览器/],
+    ]) {
+      await type(page, source);
+      await page.keyboard.press('Control+Enter');
+      await verdict(page, words);
+    }
+    await type(page, 'node.role = "<i>x</i>"\nprint("<img src=x>")\ndef on_request(req):\n    reply(req, 1 / 0)\n');
+    await role(page, 'run-program').click();
+    await verdict(page, /第 4 行：ZeroDivisionError/);
+    assert.equal(await role(page, 'prints').innerText(), 'S1：<img src=x>');
+    assert.match(await page.locator('.stage').textContent(), /出错/);
+    assert.equal(await page.locator('.workshop :is(img, i)').count(), 0);
+  },
+
+  async 'a draft survives a reload, a link and the starter'(visits) {
+    const author = await open(visits, 'task=counter');
+    await type(author.page, '# theirs\n');
+    await role(author.page, 'run-program').click();
+    await verdict(author.page, 'no function on_request');
+    const address = await sharedAddress(author.page);
+    const digest = await role(author.page, 'run').getAttribute('data-digest');
+
+    const { page } = await open(visits, 'task=counter');
+    const shown = () => page.locator('.cm-content').innerText();
+    await type(page, '# mine\n');
+    await page.reload();
+    await ready(page);
+    assert.match(await shown(), /mine/);
+    await page.goto(address);
+    await role(page, 'foreign').waitFor();
+    await ready(page);
+    assert.equal(await role(page, 'run').getAttribute('data-digest'), digest);
+    await page.locator('.cm-content').pressSequentially('x');
+    assert.deepEqual([(await shown()).trim(), await draft(page, 'counter')], ['# theirs', '# mine\n']);
+    await role(page, 'adopt').click();
+    await fromMenu(page, 'earlier');
+    assert.equal(await draft(page, 'counter'), '# mine\n');
+    await fromMenu(page, 'starter');
+    await fromMenu(page, 'earlier');
+    assert.match(await shown(), /mine/);
+  },
+
+  async 'a crash by hand is tried again after an edit'(visits) {
+    const lesson = await open(visits, 'task=unique-ids', { calm: true });
+    const { page } = lesson;
+    const next = page.getByRole('button', { name: 'Step', exact: true });
+    while ((await page.locator('.stage').getByText(/id → \d/).count()) < 2) await next.click();
+    for (const server of ['node-0', 'node-1', 'node-2']) {
+      await lesson.menu(server, 'Crash');
+      await lesson.menu(server, 'Restart');
+    }
+    await page.locator('.transport__pace').selectOption({ index: 2 });
+    await page.locator('.transport__play').click();
+    await verdict(page, 'Broken: No id twice', 60_000);
+    await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
+    await role(page, 'try-again').click();
+    await verdict(page, 'survives that failure');
+  },
+
+  async 'a lesson leads to it, and fetches none of it'(visits) {
+    const asked = [];
+    const watched = (page) => page.on('request', (request) => asked.push(request.url()));
+    const lesson = await visits.visit({ ...NO_WORKER, path: '#/lesson/retry', watched });
+    await lesson.tab('Tasks').click();
+    await role(lesson.page, 'assignment').first().waitFor();
+    assert.deepEqual(asked.filter((url) => url.includes('workshop')), []);
+    await role(lesson.page, 'assignment').first().click();
+    await ready(lesson.page);
+    assert.match(await lesson.page.title(), /^Exactly once · Workshop/);
+  },
+
+  async 'what is missing or damaged is said'(visits) {
+    const watched = (page) => page.route('**/python-*.wasm', (route) => route.abort(), { times: 1 });
+    const options = { ...NO_WORKER, path: '#/lesson/workshop?task=paxos', watched, expect: [/ERR_FAILED|python-/] };
+    const { page } = await visits.visit(options);
+    await verdict(page, 'cargo xtask workshop');
+    await role(page, 'reload').click();
+    await ready(page);
+    for (const [query, words] of [['task=nope', /no assignment/], ['run=1.abc', /link/]]) {
+      await page.evaluate((query) => (location.hash = `#/lesson/workshop?${query}`), query);
+      await page.getByRole('alert').getByText(words).waitFor();
+    }
+  },
+
+  async 'it is accessible, on a laptop and on a phone'(visits) {
+    for (const options of [{ theme: 'dark' }, { ...PHONE, lang: 'zh' }]) {
+      const { page } = await open(visits, 'task=exactly-once', { ...options, calm: true });
+      await role(page, 'check').click();
+      await role(page, 'why').waitFor({ timeout: CHECK_MS });
+      assert.deepEqual(await findings(page), []);
+      for (const tab of ['functions', 'checks', 'hints']) {
+        await page.locator(`#tab-brief-${tab}`).click();
+        assert.deepEqual(await findings(page, '.workshop__brief'), [], tab);
+        assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), tab);
+      }
+      await page.locator('.cm-content').focus();
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Tab');
+      assert.equal(await page.evaluate(() => document.activeElement.dataset.role), 'run-program');
+    }
+  },
+};
