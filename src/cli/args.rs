@@ -20,6 +20,8 @@ use std::sync::LazyLock;
 static VERSION: LazyLock<String> =
     LazyLock::new(|| format!("{} (engine {ENGINE_VERSION})", env!("CARGO_PKG_VERSION")));
 
+static CHECKED_SEEDS: LazyLock<String> = LazyLock::new(|| format!("0..{}", workshop::RUNS_DEFAULT));
+
 /// Real fault-tolerant algorithms, and every way to break them. The runs are the same as on the page.
 ///
 /// Exit status: 0 if all properties held, 1 if a property was violated, 2 for invalid usage or input, 3 if
@@ -77,6 +79,9 @@ pub(super) enum Command {
     /// Play several runs side by side, with the same faults at the same times, and print their costs and
     /// results. Without a name, list all comparisons.
     Compare(CompareArgs),
+    /// Run your Python as the node of an assignment, under random faults, until a run fails.
+    #[command(after_help = super::check::assignments())]
+    Check(CheckArgs),
     /// Replay the submissions of a class, and say which of them solve their task.
     Grade(GradeArgs),
     /// Read keys from standard input, one per line, and print the owner of each key under a placement
@@ -323,10 +328,29 @@ pub(super) struct CompareArgs {
 }
 
 #[derive(clap::Args, Debug)]
+pub(super) struct CheckArgs {
+    /// The assignment, from the list below.
+    pub assignment: String,
+    /// The program; `-` reads standard input.
+    #[arg(required_unless_present = "starter")]
+    pub file: Option<PathBuf>,
+    /// The range of seeds, including A but not B. Each seed is one run.
+    #[arg(long, value_name = "A..B", allow_hyphen_values = true, value_parser = parse_seeds,
+          default_value = CHECKED_SEEDS.as_str())]
+    pub seeds: Seeds,
+    /// Print the program to start from.
+    #[arg(long, conflicts_with_all = ["file", "seeds", "json"])]
+    pub starter: bool,
+    /// Print JSON.
+    #[arg(long)]
+    pub json: bool,
+}
+
+#[derive(clap::Args, Debug)]
 pub(super) struct GradeArgs {
     /// What was handed in, as the platform gives it: ZIP files, folders, exported homework, CSV, XLSX, HTML,
-    /// mails or text. `-` reads standard input. A list has the columns name, task, link. A task is `TASK`,
-    /// `LESSON/TASK` or its title.
+    /// mails, text or `.py` files. `-` reads standard input. A list has the columns name, task, link. A task is
+    /// `TASK`, `LESSON/TASK`, `workshop/ASSIGNMENT` or its title.
     ///
     /// The result is CSV on standard output: name, task, solved (yes or no), why, steps of the run,
     /// faults used (with counts), digest of the shared moment. A submission that cannot be graded gets a
@@ -355,6 +379,10 @@ pub(super) struct GradeArgs {
     /// Give points for the site's own runs too.
     #[arg(long)]
     pub count_site_runs: bool,
+    /// The seeds on which programs are checked, including A but not B.
+    #[arg(long, value_name = "A..B", allow_hyphen_values = true, value_parser = parse_seeds,
+          default_value = CHECKED_SEEDS.as_str())]
+    pub seeds: Seeds,
     /// Print JSON.
     #[arg(long)]
     pub json: bool,

@@ -2,7 +2,7 @@
 
 use super::args::CompareArgs;
 use super::output::{Colour, Output, aligned_right, padded};
-use super::run::page_link;
+use super::run::{page_link, refuse_code};
 use super::words::{lang, say};
 use super::{Failure, Outcome, select, warn};
 use crate::lessons::{self, COMPARISONS, Compared, Opening};
@@ -65,6 +65,7 @@ fn of_links(links: &[String]) -> Result<(Vec<String>, Compared), Failure> {
     let refused = |error: &LinkError| Failure::Input(link_words(error, None, lang()));
     let mut runs = Vec::new();
     for link in links.iter().map(|link| link_value(link)) {
+        refuse_code(link)?;
         let lesson = lesson_of(link).map_err(|error| refused(&error))?;
         runs.push((select::lesson(&lesson)?.opening, link));
     }

@@ -3,9 +3,11 @@
 use super::args::GradeArgs;
 use super::input;
 use super::output::{Output, progress};
+use super::programs::Programs;
 use super::words::{file_words, io_words, lang, say};
 use super::{Failure, Outcome, interrupt, marks, warn};
 use crate::homework::check::{Checked, Checker};
+use crate::homework::code::{self, Code};
 use crate::homework::intake::{FILE_BYTES_MAX, Intake, Pile, TaskName, is_systems_own};
 use crate::homework::marks::{Copied, Finding, Marks};
 use crate::homework::{COLUMNS, csv};
@@ -21,10 +23,34 @@ use std::path::{Path, PathBuf};
 /// Rows are graded in blocks of this many, so that the bar moves.
 const BLOCK: usize = 256;
 
-pub(super) fn grade(args: &GradeArgs, output: &mut Output) -> Result<Outcome, Failure> {
+pub(super) fn grade(
+    args: &GradeArgs,
+    site: Option<&[u8]>,
+    output: &mut Output,
+) -> Result<Outcome, Failure> {
     let (syllabus, book) = (marks::syllabus(args)?, marks::gradebook(args)?);
-    let (pile, is_whole) = read(&args.files)?;
-    let (checked, is_over) = replay(&pile);
+    let (pile, is_whole) = read(&args.files, &syllabus.assignments)?;
+    let mut programs = Programs::new(site, args.seeds.range());
+    let (checked, is_over) = replay(&pile, &mut programs)?;
+    for name in &programs.unchecked {
+        let why = code::unavailable(lang());
+        warn(&say!("{name}: {why}", "{name}：{why}"));
+    }
+    let has_programs = checked.iter().any(Checked::is_program);
+    if has_programs {
+        let conditions = code::conditions(&args.seeds.range(), lang());
+        warn(&say!(
+            "programs were checked with {conditions}",
+            "检查程序时使用：{conditions}"
+        ));
+    }
+    let with_programs = |mut value: serde_json::Value| {
+        if has_programs {
+            let (from, to) = (args.seeds.from, args.seeds.to);
+            value["programs"] = json!({ "language": code::language(), "from": from, "to": to });
+        }
+        value
+    };
     let mut rules = syllabus.rules(lessons::find, &checked);
     rules.counts_sites = args.count_site_runs;
     let listed = book.as_ref().map(|(book, _)| book);
@@ -38,55 +64,68 @@ pub(super) fn grade(args: &GradeArgs, output: &mut Output) -> Result<Outcome, Fa
             marks.unfilled(lang()).iter().for_each(|words| warn(words));
             output.text(&book.filled(*column, &marks))?;
         }
-        (None, true, true) => output.json(&marks::as_json(&marks))?,
+        (None, true, true) => output.json(&with_programs(marks::as_json(&marks)))?,
         (None, true, false) => output.text(&marks.csv())?,
-        (None, false, true) => output.json(&json!({
+        (None, false, true) => output.json(&with_programs(json!({
             "engine": ENGINE_VERSION,
             "solved": marks.findings.iter().filter(|it| it.is_solved).count(),
             "submissions": graded().map(|(one, finding)| as_json(one, finding, &pile)).collect::<Vec<_>>(),
-        }))?,
+        })))?,
         (None, false, false) => {
             output.line(&csv(COLUMNS))?;
             for (one, finding) in graded() {
-                let cells = finding.grade(one, lang()).cells();
+                let cells = finding.cells(one, lang());
                 output.line(&csv(cells.each_ref().map(|cell| &**cell)))?;
             }
         }
     }
-    Ok(match is_whole {
+    Ok(match is_whole && programs.unchecked.is_empty() {
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })
 }
 
 /// The results of the hand-ins, and whether those are all: the user can interrupt.
-fn replay(pile: &Pile) -> (Vec<Checked>, bool) {
+fn replay(pile: &Pile, programs: &mut Programs<'_>) -> Result<(Vec<Checked>, bool), Failure> {
     let checker = Checker::new(lessons::find, &lessons::stored_links(), lang());
     let bar = progress(say!("submissions", "提交"), pile.hand_ins.len() as u64);
     let (mut checked, mut done) = (Vec::with_capacity(pile.hand_ins.len()), 0);
-    for block in pile.hand_ins.chunks(BLOCK) {
+    // Runs are replayed side by side. A program takes all cores by itself.
+    let replayed = |one| Code::of(one, lang()).map_or_else(|| Ok(checker.check(one)), Err);
+    'blocks: for block in pile.hand_ins.chunks(BLOCK) {
         if interrupt::is_asked() {
-            warn(&say!(
-                "interrupted after {} of {} submissions",
-                "中断：共 {1} 份提交，评了 {0} 份",
-                done,
-                pile.hand_ins.len()
-            ));
             break;
         }
-        checked.par_extend(block.par_iter().flat_map_iter(|one| checker.check(one)));
-        bar.inc(block.len() as u64);
-        done += block.len();
+        let results: Vec<_> = block.par_iter().map(replayed).collect();
+        for (hand_in, result) in block.iter().zip(results) {
+            match result {
+                Ok(runs) => checked.extend(runs),
+                Err(code) => match programs.check(hand_in, &code, &bar)? {
+                    Some(program) => checked.push(program),
+                    None => break 'blocks,
+                },
+            }
+            bar.inc(1);
+            done += 1;
+        }
     }
     bar.finish_and_clear();
-    (checked, done == pile.hand_ins.len())
+    if done < pile.hand_ins.len() {
+        warn(&say!(
+            "interrupted after {} of {} submissions",
+            "中断：共 {1} 份提交，评了 {0} 份",
+            done,
+            pile.hand_ins.len()
+        ));
+    }
+    Ok((checked, done == pile.hand_ins.len()))
 }
 
 /// The submissions from all files, and whether nobody's work can be missing. An error in one of several files is
 /// reported and does not affect the others.
-fn read(asked: &[PathBuf]) -> Result<(Pile, bool), Failure> {
+fn read(asked: &[PathBuf], assignments: &[String]) -> Result<(Pile, bool), Failure> {
     let (tasks, files) = (task_names(), files(asked)?);
-    let mut intake = Intake::new(&tasks, lang());
+    let mut intake = Intake::new(&tasks, lang()).with_assignments(assignments);
     let read = files
         .iter()
         .map(|path| intake.add(&file_words(path), &bytes(path)?));
@@ -188,7 +227,7 @@ fn add_folder(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
 
 fn as_json(one: &Checked, finding: &Finding, pile: &Pile) -> serde_json::Value {
     let grade = finding.grade(one, lang());
-    json!({
+    let mut value = json!({
         "name": grade.name,
         "task": grade.task,
         "solved": grade.solved,
@@ -198,5 +237,10 @@ fn as_json(one: &Checked, finding: &Finding, pile: &Pile) -> serde_json::Value {
         "digest": grade.run.as_ref().map(|run| &run.digest),
         "file": pile.files[one.file],
         "copied": finding.copied.map(|of| if of == Copied::Site { "site" } else { "class" }),
-    })
+    });
+    if one.is_program() {
+        value["property"] = json!(one.property());
+        value["link"] = json!(one.program_address());
+    }
+    value
 }

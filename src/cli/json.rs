@@ -44,9 +44,15 @@
 //! no prediction). Without an experiment: `engine`, `experiments[]` of `experiment`, `lesson`, `title`, `trials`,
 //! `params[]` as in `lessons`.
 //!
+//! `check`: `engine`, `language` (the version of Python and its prelude), `assignment`, `from`, `to`, `runs`, `held`,
+//! `stopped`, `words` (the verdict), `properties[]` of `id`, `claim`, `verdict` (`holding`, `violated`, or `unknown`
+//! beside a failure); `costs[]` of `id`, `label`, `value`, `reference`, `limit` (none if a property is violated without
+//! faults); `failure`: null, or `property` (or `cost`), `why`, `line` (or null), `seed`, `script[]`, `digest`, `link`.
+//!
 //! `grade`: `engine`, `solved`, `submissions[]` of `name`, `task`, `solved`, `why`, `steps`, `faults`, `digest`, `file`,
 //! `copied` (`site`, `class`, or null). With `--marks`: `tasks[]`, `students[]` of `name`, `id`, `points[]` (1, 0, or
-//! null where nothing was handed in), `total`, `notes[]`.
+//! null where nothing was handed in), `total`, `notes[]`. If programs were handed in, there is also `programs` of
+//! `language`, `from`, `to`, and their submissions have `property` and `link` (of the failure, or else of the program).
 //!
 //! `serve`, on one line once it listens: `urls[]`, the loopback address first if it is among them.
 //!

@@ -7,6 +7,7 @@
 //! It speaks the languages of the page: see `words`.
 
 mod args;
+mod check;
 mod compare;
 mod explore;
 mod export;
@@ -15,6 +16,7 @@ mod grade;
 mod hash;
 mod help;
 mod input;
+mod interpreter;
 mod interrupt;
 mod json;
 mod lessons;
@@ -24,6 +26,7 @@ mod marks;
 mod measure;
 mod offers;
 mod output;
+mod programs;
 mod run;
 mod script;
 mod select;
@@ -70,7 +73,8 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     execute(arguments.into_iter().collect(), None)
 }
 
-/// Like [`main`], for an executable that carries the site: `netsplit serve` serves this ZIP of it.
+/// Like [`main`], for an executable that carries the site: `netsplit serve` serves this ZIP of it, and
+/// `check` and `grade` take Python from it.
 pub fn main_with_site(arguments: impl IntoIterator<Item = OsString>, zip: &[u8]) -> ExitCode {
     execute(arguments.into_iter().collect(), Some(zip))
 }
@@ -95,6 +99,7 @@ fn execute(arguments: Vec<OsString>, site: Option<&[u8]>) -> ExitCode {
         Command::Fuzz(_)
             | Command::Explore(_)
             | Command::Measure(_)
+            | Command::Check(_)
             | Command::Grade(_)
             | Command::Lin(_)
     ) {
@@ -107,7 +112,8 @@ fn execute(arguments: Vec<OsString>, site: Option<&[u8]>) -> ExitCode {
         Command::Explore(args) => explore::explore(args, &mut output),
         Command::Compare(args) => compare::compare(args, &mut output),
         Command::Measure(args) => measure::measure(args, &mut output),
-        Command::Grade(args) => grade::grade(args, &mut output),
+        Command::Check(args) => check::check(args, site, &mut output),
+        Command::Grade(args) => grade::grade(args, site, &mut output),
         Command::Hash(args) => hash::hash(args, &mut output),
         Command::Lin(args) => lin::lin(args, &mut output),
         Command::Serve(args) => serve::serve(args, site, &mut output),

@@ -7,6 +7,7 @@ use super::output::{Colour, Output, padded};
 use super::words::{file_words, lang, say};
 use super::{Failure, Outcome, export, json, linear, select, warn};
 use crate::checks::{Kind, Verdict};
+use crate::homework::code::carries_code;
 use crate::i18n::{Lang, Text};
 use crate::lessons::Entry;
 use crate::session::export::message_numbers;
@@ -26,6 +27,7 @@ const AFTER_SCRIPT: Micros = Micros::from_s(5);
 
 pub(super) fn run(args: &RunArgs, output: &mut Output) -> Result<Outcome, Failure> {
     refuse_mixed_output(args)?;
+    args.link.as_deref().map_or(Ok(()), refuse_code)?;
     let entry = select::lesson(&args.lesson)?;
     let mut session = match &args.link {
         Some(link) => {
@@ -62,6 +64,17 @@ pub(super) fn run(args: &RunArgs, output: &mut Output) -> Result<Outcome, Failur
     } else {
         Outcome::Held
     })
+}
+
+/// Refuses a link of the workshop, whose run is no lesson's.
+pub(super) fn refuse_code(link: &str) -> Result<(), Failure> {
+    if !carries_code(link_value(link)) {
+        return Ok(());
+    }
+    Err(Failure::Input(say!(
+        "the link carries Python code, and opens on the page; there, save the code as a file for `netsplit check`",
+        "这个链接带有 Python 代码，请在网页上打开；在那里把代码存成文件，就可以交给 `netsplit check`"
+    )))
 }
 
 /// A printed script must be playable, so only JSON can hold a trace or a history beside it.

@@ -6,7 +6,7 @@ use crate::session::export::Format;
 use crate::session::words::{find_disk_fault, is_too_fine, parse_span, print_span};
 use crate::sim::{DiskFault, Micros};
 use std::net::{IpAddr, Ipv4Addr};
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 /// Reads a kind of disk fault.
 pub(super) fn parse_disk_fault(text: &str) -> Result<DiskFault, String> {
@@ -79,6 +79,12 @@ pub(super) fn parse_load_factor(text: &str) -> Result<u32, String> {
 pub(super) struct Seeds {
     pub from: u64,
     pub to: u64,
+}
+
+impl Seeds {
+    pub const fn range(self) -> Range<u64> {
+        self.from..self.to
+    }
 }
 
 /// The largest number of seeds in one command.

@@ -16,6 +16,8 @@ const COMMANDS: &[(&[&str], &str)] = &[
     (&["help", "fuzz"], ""),
     (&["grade", "--help"], ""),
     (&["hash", "--help"], ""),
+    (&["check", "--help"], ""),
+    (&["check", "exactly-once", "-"], "def on_request(req)\n"),
     (&["fuzz", "paxos", "--seeds", "0..2"], ""),
     (&["fuzz", "retry", "--variant", "no-key", "--minimise"], ""),
     (&["explore", "model:tcommit"], ""),

@@ -4,6 +4,7 @@
 
 mod chart;
 mod cli;
+mod cli_check;
 mod cli_explore;
 mod cli_grade;
 mod cli_hash;

@@ -31,6 +31,26 @@ pub struct Checked {
     /// and so has none.
     pub(crate) print: Option<u64>,
     pub(crate) is_sites: bool,
+    pub(crate) is_program: bool,
+    pub(crate) property: Option<String>,
+}
+
+impl Checked {
+    /// Whether a program was handed in, and not a run: see [`crate::code`].
+    pub const fn is_program(&self) -> bool {
+        self.is_program
+    }
+
+    /// The property that the program violates.
+    pub fn property(&self) -> Option<&str> {
+        self.property.as_deref()
+    }
+
+    /// The place of the program on the page: that of its failure, if it has one.
+    pub fn program_address(&self) -> Option<String> {
+        let link = self.link.as_ref().filter(|_| self.is_program)?;
+        Some(format!("#/lesson/{}?run={link}", workshop::ID))
+    }
 }
 
 struct Stored {
@@ -67,7 +87,7 @@ impl Checker {
         Self { find, stored, lang }
     }
 
-    /// The result for each task that something is handed in for.
+    /// The result for each task that a run is handed in for.
     pub fn check(&self, hand_in: &HandIn) -> Vec<Checked> {
         let (grade, run) = examined(&hand_in.row, self.find, self.lang);
         let mut plain = Checked {
@@ -79,6 +99,8 @@ impl Checker {
             seed: 0,
             print: None,
             is_sites: false,
+            is_program: false,
+            property: None,
         };
         let Some(run) = run else {
             plain.task = Some(plain.grade.task.clone()).filter(|task| task.contains('/'));

@@ -1,5 +1,6 @@
 //! Homework as a file that a reader can move from one browser to another.
 
+use super::code::carries_code;
 use super::{Solved, is_name};
 use kit::session::{LinkError, lesson_of};
 use serde::{Deserialize, Serialize};
@@ -141,7 +142,7 @@ fn is_run_of(link: &str, lesson: &str) -> bool {
         && match lesson_of(link) {
             Ok(of) => of == lesson,
             Err(LinkError::OtherVersion(_)) => true,
-            Err(_) => false,
+            Err(_) => lesson == workshop::ID && carries_code(link),
         }
 }
 

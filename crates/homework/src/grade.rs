@@ -148,7 +148,7 @@ fn opened(
 
 /// Collects the run's details and plays it to its last known step: a student who rewound before sharing still gets
 /// credit for tasks solved after that point.
-fn play(session: &mut dyn Session) -> Graded {
+pub(crate) fn play(session: &mut dyn Session) -> Graded {
     let digest = digest_hex(session.digest());
     session.seek(session.status().steps_known);
     let mut faults = BTreeMap::<String, u32>::new();

@@ -45,6 +45,7 @@ pub struct Finding {
     pub copied: Option<Copied>,
     /// What the teacher should know about whose run it is.
     pub remark: Option<String>,
+    is_program: bool,
 }
 
 impl Finding {
@@ -54,12 +55,21 @@ impl Finding {
         grade.solved = self.is_solved;
         if let Some(remark) = &self.remark {
             let why = grade.why;
-            grade.why = match self.is_solved {
+            grade.why = match self.is_solved || self.is_program {
                 true => say!(lang, "{why}; {remark}", "{why}；{remark}"),
                 false => remark.clone(),
             };
         }
         grade
+    }
+
+    /// The cells of the hand-in in a file. No column is for links, so that of a program's failure ends its reason.
+    pub fn cells(&self, checked: &Checked, lang: Lang) -> [String; 7] {
+        let mut grade = self.grade(checked, lang);
+        if let Some(address) = checked.program_address().filter(|_| !grade.solved) {
+            grade.why += &format!(" {address}");
+        }
+        grade.cells()
     }
 }
 
@@ -236,18 +246,28 @@ impl Marks {
 
     /// How many hand-ins are the site's own runs and how many are equal to another's; `None` if there are none.
     pub fn copies(&self, lang: Lang) -> Option<String> {
-        let count = |kind| {
+        let count = |kind, is_program| {
             self.findings
                 .iter()
-                .filter(|it| it.copied == Some(kind))
+                .filter(|it| it.copied == Some(kind) && it.is_program == is_program)
                 .count()
         };
-        let (site, class) = (count(Copied::Site), count(Copied::Class));
-        (site + class > 0).then(|| say!(
+        let (site, class) = (count(Copied::Site, false), count(Copied::Class, false));
+        let runs = (site + class > 0).then(|| say!(
             lang,
             "Runs that are the site's own: {site}. Runs that another student also handed in: {class}.",
             "网站自带的运行：{site} 份。与其他学生相同的运行：{class} 份。"
-        ))
+        ));
+        let same = count(Copied::Class, true);
+        let programs = (same > 0).then(|| {
+            say!(
+                lang,
+                "Programs that another student also handed in: {same}.",
+                "与其他学生相同的程序：{same} 份。"
+            )
+        });
+        let both = runs.into_iter().chain(programs);
+        both.reduce(|runs, programs| runs + lang.pick(" ", "") + &programs)
     }
 }
 
@@ -267,7 +287,10 @@ impl Class<'_> {
                 .print
                 .and_then(|print| same.get(&(print, one.task.as_ref())));
             let all = all.filter(|all| all.len() > 1);
-            let foreign = seats.as_ref().filter(|_| one.grade.solved);
+            // A program is checked on the teacher's seeds.
+            let foreign = seats
+                .as_ref()
+                .filter(|_| one.grade.solved && !one.is_program);
             let foreign = foreign.and_then(|seats| self.foreign(&seats[one.student], one.seed));
             let is_solved = one.grade.solved && foreign.is_none();
             let (copied, remark) = match all {
@@ -275,7 +298,7 @@ impl Class<'_> {
                     Some(Copied::Site),
                     Some(say!(self.lang, "the site's own run", "网站自带的运行")),
                 ),
-                Some(all) => (Some(Copied::Class), Some(self.same_as(all, one.student))),
+                Some(all) => (Some(Copied::Class), Some(self.same_as(all, one))),
                 None => (None, None),
             };
             let remarks: Vec<String> = foreign.into_iter().chain(remark).collect();
@@ -284,27 +307,36 @@ impl Class<'_> {
                 counts: is_solved && (rules.counts_sites || !one.is_sites),
                 copied,
                 remark: (!remarks.is_empty()).then(|| remarks.join(self.lang.pick("; ", "；"))),
+                is_program: one.is_program,
             }
         };
         checked.iter().map(finding).collect()
     }
 
-    fn same_as(&self, all: &BTreeSet<usize>, student: usize) -> String {
+    fn same_as(&self, all: &BTreeSet<usize>, one: &Checked) -> String {
         let others = all
             .iter()
-            .filter(|other| **other != student)
+            .filter(|other| **other != one.student)
             .take(OTHERS_NAMED);
         let names: Vec<&str> = others.map(|other| &*self.students[*other].name).collect();
         let (more, names) = (
             all.len() - 1 - names.len(),
             names.join(self.lang.pick(", ", "、")),
         );
+        let what = match one.is_program {
+            true => self.lang.pick("program", "程序"),
+            false => self.lang.pick("run", "运行"),
+        };
         match more {
-            0 => say!(self.lang, "same run as {names}", "与 {names} 的运行相同"),
+            0 => say!(
+                self.lang,
+                "same {what} as {names}",
+                "与 {names} 的{what}相同"
+            ),
             _ => say!(
                 self.lang,
-                "same run as {names} and {more} more",
-                "与 {names} 及另外 {more} 人的运行相同"
+                "same {what} as {names} and {more} more",
+                "与 {names} 及另外 {more} 人的{what}相同"
             ),
         }
     }
@@ -369,7 +401,7 @@ impl Class<'_> {
         for at in mark.hand_ins.iter().flatten() {
             let (one, finding) = (&checked[*at], &findings[*at]);
             mark.total += u32::from(finding.counts);
-            let unplayed = one.link.is_none().then_some(&one.grade.why);
+            let unplayed = (one.link.is_none() && !one.grade.solved).then_some(&one.grade.why);
             if let (Some(task), Some(why)) = (&one.task, finding.remark.as_ref().or(unplayed)) {
                 mark.notes
                     .push(say!(lang, "{task}: {why}", "{task}：{why}"));

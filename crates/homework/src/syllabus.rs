@@ -1,8 +1,8 @@
 //! All that a course's address says: the [`Course`], and what a teacher may choose beside it.
 //!
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
-//! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. They stand before the course's own
-//! query, whose version comes last.
+//! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
+//! assignments to program. They stand before the course's own query, whose version comes last.
 
 use crate::check::Checked;
 use crate::course::{Course, Trouble};
@@ -11,6 +11,7 @@ use crate::marks::Rules;
 use crate::query::{decoded, value};
 use kit::entry::Entry;
 use std::collections::BTreeSet;
+use workshop::{ID, LISTED};
 
 /// Gives a lesson by its name.
 type Find = fn(&str) -> Option<&'static Entry>;
@@ -27,12 +28,25 @@ pub struct Syllabus {
     pub key: Option<String>,
     /// Whether its lessons offer no solutions.
     pub hides_solutions: bool,
+    /// The IDs of its assignments, each of which is the task `workshop/ID`.
+    pub assignments: Vec<String>,
 }
 
 impl Syllabus {
     /// The syllabus of a query.
     pub fn read(query: &str) -> Result<Self, Trouble> {
-        let course = Course::read(query)?;
+        let assignments = match value(query, "py") {
+            None => Some(Vec::new()),
+            Some(list) => read_assignments(list),
+        };
+        let course = match value(query, "l") {
+            // A course by itself cannot be without lessons, so one stands in while the rest is read.
+            None if value(query, "py").is_some() => Course {
+                lessons: Vec::new(),
+                ..Course::read(&format!("l={ID}&{query}"))?
+            },
+            _ => Course::read(query)?,
+        };
         let stories = match value(query, "s") {
             None => Vec::new(),
             Some(list) => read_stories(list).ok_or(Trouble::Damaged)?,
@@ -47,7 +61,13 @@ impl Syllabus {
             stories,
             key,
             hides_solutions,
+            assignments: assignments.ok_or(Trouble::Damaged)?,
         })
+    }
+
+    /// Whether it has neither lessons nor assignments.
+    pub const fn is_empty(&self) -> bool {
+        self.course.lessons.is_empty() && self.assignments.is_empty()
     }
 
     /// The syllabus of a link as somebody pasted it: that of the course, of its editor, or of a lesson in it.
@@ -71,12 +91,13 @@ impl Syllabus {
             (!stories.is_empty()).then(|| format!("s={stories}&")),
             self.key.as_ref().map(|key| format!("own={key}&")),
             self.hides_solutions.then(|| "hide=1&".to_owned()),
+            (!self.assignments.is_empty()).then(|| format!("py={}&", self.assignments.join(","))),
             Some(self.course.query()),
         ];
         parts.into_iter().flatten().collect()
     }
 
-    /// What earns a point in it. A course without lessons sets every task that was handed in.
+    /// What earns a point in it. An empty course sets every task that was handed in.
     pub fn rules(&self, find: Find, checked: &[Checked]) -> Rules {
         let mut rules = Rules::default();
         rules.key.clone_from(&self.key);
@@ -87,15 +108,21 @@ impl Syllabus {
                 .tasks
                 .extend(tasks.map(|task| format!("{}/{task}", chosen.lesson)));
         }
-        if self.course.lessons.is_empty() {
-            let played = checked.iter().filter(|one| one.link.is_some());
+        let assignments = self.assignments.iter().filter(|id| is_assignment(id));
+        rules
+            .tasks
+            .extend(assignments.map(|id| format!("{ID}/{id}")));
+        if self.is_empty() {
+            let played = checked
+                .iter()
+                .filter(|one| one.link.is_some() || one.is_program);
             let tasks: BTreeSet<&String> = played.flat_map(|one| &one.task).collect();
             rules.tasks.extend(tasks.into_iter().cloned());
         }
         rules
     }
 
-    /// What it names and this version lacks: lessons, and tasks, variants and stories as `lesson/name`.
+    /// What it names and this version lacks: lessons, and all else as `lesson/name`.
     pub fn lacking(&self, find: Find, stories_of: fn(&str) -> Vec<&'static str>) -> Vec<String> {
         let mut lacking = Vec::new();
         for chosen in &self.course.lessons {
@@ -119,6 +146,8 @@ impl Syllabus {
                 lacking.extend(gone.map(|name| format!("{}/{name}", chosen.lesson)));
             }
         }
+        let gone = self.assignments.iter().filter(|id| !is_assignment(id));
+        lacking.extend(gone.map(|id| format!("{ID}/{id}")));
         lacking
     }
 
@@ -127,6 +156,16 @@ impl Syllabus {
         let own = self.stories.iter().find(|(id, _)| id == lesson);
         own.is_none_or(|(_, names)| names.iter().any(|known| known == name))
     }
+}
+
+fn is_assignment(id: &str) -> bool {
+    LISTED.iter().any(|listed| listed.id == id)
+}
+
+fn read_assignments(list: &str) -> Option<Vec<String>> {
+    let ids: Vec<String> = decoded(list)?.split(',').map(str::to_owned).collect();
+    let distinct: BTreeSet<&String> = ids.iter().filter(|id| is_name(id)).collect();
+    (distinct.len() == ids.len()).then_some(ids)
 }
 
 fn read_stories(list: &str) -> Option<Vec<(String, Vec<String>)>> {
@@ -188,6 +227,28 @@ mod tests {
         let syllabus = Syllabus::read(query).unwrap();
         assert_eq!(Ok(&syllabus.course), Course::read(query).as_ref());
         assert_eq!(syllabus.query(), query);
+    }
+
+    #[test]
+    fn assignments_stand_beside_lessons_or_alone() {
+        for (query, lessons) in [
+            ("py=election,later&l=raft&v=1", 1),
+            ("py=election,later&l=&title=Lab&v=1", 0),
+        ] {
+            let syllabus = Syllabus::read(query).unwrap();
+            assert_eq!(syllabus.query(), query);
+            assert_eq!(syllabus.course.lessons.len(), lessons);
+            assert_eq!(syllabus.rules(|_| None, &[]).tasks, ["workshop/election"]);
+            let lacking = syllabus.lacking(|_| None, |_| Vec::new());
+            assert_eq!(lacking[lessons..], ["workshop/later"]);
+            for end in 0..query.len() {
+                assert_eq!(Syllabus::read(&query[..end]), Err(Trouble::Damaged));
+            }
+        }
+        for list in ["", "raft,", "raft,raft", "Raft"] {
+            let read = Syllabus::read(&format!("py={list}&l=&v=1"));
+            assert_eq!(read, Err(Trouble::Damaged), "{list}");
+        }
     }
 
     #[test]

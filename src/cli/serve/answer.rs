@@ -7,7 +7,7 @@ use hyper::{Method, Request, Response, StatusCode};
 use percent_encoding::percent_decode_str;
 
 const TEXT: &str = "text/plain; charset=utf-8";
-const MEDIA_TYPES: [(&str, &str); 16] = [
+const MEDIA_TYPES: [(&str, &str); 17] = [
     ("css", "text/css; charset=utf-8"),
     ("html", "text/html; charset=utf-8"),
     ("ico", "image/x-icon"),
@@ -18,6 +18,7 @@ const MEDIA_TYPES: [(&str, &str); 16] = [
     ("mjs", "text/javascript; charset=utf-8"),
     ("pdf", "application/pdf"),
     ("png", "image/png"),
+    ("pyi", TEXT),
     ("svg", "image/svg+xml"),
     ("txt", TEXT),
     ("wasm", "application/wasm"),

@@ -2,6 +2,7 @@
 
 mod given;
 mod marks;
+mod programs;
 
 use crate::common::cli::{assert_refused, fed, program, text};
 use netsplit::homework::Solved;

@@ -3,3 +3,4 @@
 pub mod cli;
 pub mod explored;
 pub mod forged;
+pub mod programs;

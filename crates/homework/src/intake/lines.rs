@@ -2,7 +2,8 @@
 
 use super::links::{links, unwrapped};
 use super::text::{is_markup, shown};
-use super::{Claim, TaskName};
+use super::{Claim, TaskName, programs};
+use crate::code::carries_code;
 use kit::session::lesson_of;
 
 /// What stands between the parts of a line, as the page writes it and as people type it.
@@ -18,6 +19,10 @@ impl Tasks<'_> {
     /// The task that these words name by its ID or its title, as `grade` takes it. Several lessons may have a task
     /// of one title; the link tells which is meant.
     pub fn named(self, words: &str, link: &str) -> Option<String> {
+        // Beside a run, `raft` or `counter` is just a word.
+        if let Some(id) = programs::named(words).filter(|_| carries_code(link)) {
+            return Some(format!("{}/{id}", workshop::ID));
+        }
         let (lesson, id) = words.split_once('/').unwrap_or(("", words));
         let is_it = |task: &&TaskName| {
             task.id.eq_ignore_ascii_case(id.trim())

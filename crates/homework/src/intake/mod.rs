@@ -1,10 +1,11 @@
-//! Takes hand-ins as they come: archives, workbooks, documents, mails, markup, tables and exported files, in any
-//! encoding. What is no hand-in is named in a note, and never becomes a student.
+//! Takes hand-ins as they come: archives, workbooks, documents, mails, markup, tables, exported files and
+//! programs, in any encoding. What is no hand-in is named in a note, and never becomes a student.
 
 mod archive;
 mod lines;
 mod links;
 mod mail;
+mod programs;
 mod students;
 mod table;
 mod text;
@@ -14,7 +15,7 @@ pub use archive::{DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPACKED_BYTES_MAX};
 pub(crate) use text::decoded;
 
 use crate::rows::ROWS_MAX;
-use crate::{Row, inbox};
+use crate::{Row, code, inbox};
 use archive::{Archive, Refusal, Room};
 use engine::i18n::{Lang, say};
 use lines::{Tasks, claims};
@@ -57,7 +58,7 @@ pub struct Student {
     pub(crate) is_of_path: bool,
 }
 
-/// A link that was handed in.
+/// A link or a program that was handed in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct HandIn {
@@ -69,6 +70,8 @@ pub struct HandIn {
     pub row: Row,
     /// False for a link by itself, which is handed in for every task that its run solves.
     pub names_task: bool,
+    /// The source in a file of Python, or why there is none in it.
+    pub(crate) program: Option<Result<String, String>>,
 }
 
 /// What the teacher should know of a file.
@@ -102,6 +105,7 @@ struct Claim {
     task: Option<String>,
     link: String,
     is_damaged: bool,
+    program: Option<Result<String, String>>,
 }
 
 impl Claim {
@@ -113,6 +117,7 @@ impl Claim {
             task,
             link,
             is_damaged: false,
+            program: None,
         }
     }
 }
@@ -128,6 +133,8 @@ struct Place<'a> {
 /// Reads files one by one.
 pub struct Intake<'a> {
     tasks: Tasks<'a>,
+    /// The assignments that were set.
+    assignments: &'a [String],
     lang: Lang,
     files: Vec<String>,
     claims: Vec<(usize, Claim)>,
@@ -144,6 +151,7 @@ impl<'a> Intake<'a> {
     pub const fn new(tasks: &'a [TaskName], lang: Lang) -> Self {
         Self {
             tasks: Tasks(tasks),
+            assignments: &[],
             lang,
             files: Vec::new(),
             claims: Vec::new(),
@@ -152,6 +160,12 @@ impl<'a> Intake<'a> {
             room: Room::FULL,
             before: 0,
         }
+    }
+
+    /// Names the assignments that were set. If there is only one, a program need not say that it is for that one.
+    pub const fn with_assignments(mut self, assignments: &'a [String]) -> Self {
+        self.assignments = assignments;
+        self
     }
 
     /// Reads a file. Of one that is past a limit nothing is taken, and the error says which.
@@ -207,6 +221,9 @@ impl<'a> Intake<'a> {
         if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
             return self.archive(place, bytes);
         }
+        if programs::stem(place.path).is_some() {
+            return self.program(place, bytes);
+        }
         if let Some((sender, parts)) = mail::read(bytes) {
             return self.mail(
                 Place {
@@ -219,6 +236,10 @@ impl<'a> Intake<'a> {
         let Some((text, guessed)) = decoded(bytes) else {
             return self.take(place, Vec::new());
         };
+        // A platform that refuses `.py` gets it under another name.
+        if programs::comment(&text).and_then(programs::named).is_some() {
+            return self.program(place, bytes);
+        }
         if let Some(encoding) = guessed {
             self.note(
                 place,
@@ -231,6 +252,35 @@ impl<'a> Intake<'a> {
             );
         }
         self.text(place, &text)
+    }
+
+    fn program(&mut self, place: Place<'_>, bytes: &[u8]) -> Result<(), String> {
+        let text = decoded(bytes).map(|(text, _)| text);
+        let comment = text.as_deref().and_then(programs::comment);
+        let only = match self.assignments {
+            [only] => Some(&**only),
+            _ => None,
+        };
+        let in_name = programs::stem(place.path).and_then(programs::in_name);
+        let Some(id) = in_name.or_else(|| programs::named(comment.or(only)?)) else {
+            let why = say!(
+                self.lang,
+                "skipped: it is not clear which assignment it is for; name it like election.py, or begin it with `# netsplit: election`",
+                "已跳过：不清楚它属于哪个编程作业；请按 election.py 的形式命名，或在第一行写上 `# netsplit: election`"
+            );
+            self.note(place, true, &why);
+            return Ok(());
+        };
+        let name = match place.who {
+            Some(_) => "",
+            None => programs::owner(place.path, id),
+        };
+        let task = format!("{}/{id}", workshop::ID);
+        let claim = Claim {
+            program: Some(code::source(bytes).map_err(|error| error.words(self.lang))),
+            ..Claim::new(name.to_owned(), Some(task), "")
+        };
+        self.take(place, vec![claim])
     }
 
     fn text(&mut self, place: Place<'_>, text: &str) -> Result<(), String> {
@@ -361,7 +411,7 @@ impl<'a> Intake<'a> {
         }
         if claims
             .iter()
-            .all(|claim| !crate::rows::is_or_was_link(&claim.link))
+            .all(|claim| claim.program.is_none() && !crate::rows::is_or_was_link(&claim.link))
         {
             self.note(place, true, &inbox::without_links(self.lang));
         }

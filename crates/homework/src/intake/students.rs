@@ -39,6 +39,7 @@ pub fn sorted(
             HandIn {
                 student: place,
                 file,
+                program: claim.program,
                 names_task: claim.task.is_some(),
                 row: Row {
                     cells: [claim.name, claim.task.unwrap_or_default(), claim.link],

@@ -1,0 +1,199 @@
+//! Homework that is a program. One good run shows nothing, so only the source counts, and it is checked on the
+//! teacher's seeds. The caller has the interpreter and makes the runs, in threads or between frames.
+
+use crate::check::Checked;
+use crate::grade::{Grade, play};
+use crate::intake::{HandIn, decoded};
+use core::ops::Range;
+use engine::i18n::{Lang, say};
+use kit::session::words::link_value;
+use kit::session::{LinkError, lesson_of, split_link};
+use std::collections::BTreeMap;
+use workshop::{Assignment, CodeLink, ID, Program, Report, Scenario, SourceError, clean_source};
+use xxhash_rust::xxh64::{Xxh64, xxh64};
+
+/// The program in a file, in whatever encoding and with whatever line ends it was saved.
+pub fn source(bytes: &[u8]) -> Result<String, SourceError> {
+    clean_source(&decoded(bytes).ok_or(SourceError::NotText)?.0)
+}
+
+/// Whether the value of `run=` carries a program. The pages that ask this load nothing of the workshop.
+pub fn carries_code(link: &str) -> bool {
+    lesson_of(link) == Err(LinkError::Refused)
+        && split_link(link).is_ok_and(|(run, _)| lesson_of(&run).is_ok_and(|it| it == ID))
+}
+
+/// The version of the language, as reports name it.
+pub fn language() -> String {
+    format!("{:08x}", python::language())
+}
+
+/// All that a verdict depends on, besides the program.
+pub fn conditions(seeds: &Range<u64>, lang: Lang) -> String {
+    let language = language();
+    say!(
+        lang,
+        "seeds {seeds:?}, language version {language}",
+        "种子 {seeds:?}，语言版本 {language}"
+    )
+}
+
+/// Why there is no verdict when the host fails.
+pub fn unavailable(lang: Lang) -> String {
+    say!(
+        lang,
+        "the program was not checked: Python ran out of memory or stack on this machine; try again, or elsewhere",
+        "程序未能检查：Python 在这台机器上耗尽了内存或栈；请重试，或换一台机器"
+    )
+}
+
+/// A program that was handed in.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Code {
+    /// What it is handed in for.
+    pub assignment: &'static Assignment,
+    /// Its source.
+    pub source: String,
+    /// Why it is not to be run.
+    refusal: Option<String>,
+}
+
+impl Code {
+    /// The program of a hand-in; `None` if that is a run, for [`crate::check::Checker`].
+    pub fn of(hand_in: &HandIn, lang: Lang) -> Option<Self> {
+        let [_, task, link] = &hand_in.row.cells;
+        let named = task.strip_prefix(ID).and_then(|id| id.strip_prefix('/'));
+        let named = named.and_then(Assignment::named);
+        if let Some(file) = &hand_in.program {
+            return Some(Self {
+                assignment: named?,
+                source: file.clone().unwrap_or_default(),
+                refusal: file.clone().err(),
+            });
+        }
+        let link = Some(link_value(link)).filter(|link| carries_code(link))?;
+        let link = CodeLink::read(link).ok()?;
+        let own = link.assignment.id;
+        let refusal = (named.is_none() && !task.is_empty()).then(|| {
+            say!(
+                lang,
+                "the link carries a program for `{ID}/{own}`, but the task is `{task}`",
+                "链接带的是 `{ID}/{own}` 的程序，任务却是 `{task}`"
+            )
+        });
+        Some(Self {
+            assignment: named.unwrap_or(link.assignment),
+            source: link.source,
+            refusal,
+        })
+    }
+
+    fn key(&self) -> (&'static str, u64) {
+        (self.assignment.id, xxh64(self.source.as_bytes(), 0))
+    }
+
+    /// Its row before there is a verdict.
+    fn unsolved(&self, hand_in: &HandIn, why: String) -> Checked {
+        let task = format!("{ID}/{}", self.assignment.id);
+        let own = Some(print(&self.source)).filter(|_| self.refusal.is_none());
+        Checked {
+            student: hand_in.student,
+            file: hand_in.file,
+            grade: Grade {
+                name: hand_in.row.cells[0].clone(),
+                task: task.clone(),
+                solved: false,
+                why,
+                run: None,
+            },
+            task: Some(task),
+            link: None,
+            seed: 0,
+            // Those who hand in the starter, or nothing, have not copied from each other.
+            print: own.filter(|own| ![print(self.assignment.starter), print("")].contains(own)),
+            is_sites: false,
+            is_program: true,
+            property: None,
+        }
+    }
+}
+
+/// A hash that blank lines and lines of comment do not change.
+fn print(source: &str) -> u64 {
+    let mut hash = Xxh64::new(0);
+    for line in source.lines().map(str::trim_end) {
+        if !line.is_empty() && !line.trim_start().starts_with('#') {
+            hash.update(line.as_bytes());
+            hash.update(b"\n");
+        }
+    }
+    hash.digest()
+}
+
+/// Turns checks into rows, and remembers them, so that each distinct program is run once.
+pub struct Judge {
+    seeds: Range<u64>,
+    lang: Lang,
+    known: BTreeMap<(&'static str, u64), Checked>,
+}
+
+impl Judge {
+    /// A judge of programs that are checked on these seeds.
+    pub const fn new(seeds: Range<u64>, lang: Lang) -> Self {
+        let known = BTreeMap::new();
+        Self { seeds, lang, known }
+    }
+
+    /// The result of a hand-in, unless its program has to be run for it.
+    pub fn known(&self, hand_in: &HandIn, code: &Code) -> Option<Checked> {
+        if let Some(why) = &code.refusal {
+            return Some(code.unsolved(hand_in, why.clone()));
+        }
+        let mut checked = self.known.get(&code.key())?.clone();
+        (checked.student, checked.file) = (hand_in.student, hand_in.file);
+        checked.grade.name.clone_from(&hand_in.row.cells[0]);
+        Some(checked)
+    }
+
+    /// The result of a hand-in whose program was checked. Its link leads to the shrunk failure, or else to the program.
+    pub fn enter(
+        &mut self,
+        hand_in: &HandIn,
+        code: &Code,
+        program: &Program,
+        report: &Report,
+    ) -> Checked {
+        let (lang, conditions) = (self.lang, conditions(&self.seeds, self.lang));
+        let verdict = report.verdict(lang);
+        let why = say!(
+            lang,
+            "{verdict} ({conditions})",
+            "{verdict}（{conditions}）"
+        );
+        let mut checked = code.unsolved(hand_in, why.clone());
+        if let Some(failure) = &report.failure {
+            let mut run = failure.scenario.play(code.assignment, program);
+            let (property, what) = (&failure.property, failure.why.get(lang));
+            checked.grade.why = say!(
+                lang,
+                "{why}: {property}: {what}",
+                "{why}：{property}：{what}"
+            );
+            checked.link = run.link().ok();
+            checked.grade.run = Some(play(run.as_mut()));
+            checked.property = Some(property.clone());
+        } else {
+            let run = Scenario::fresh(self.seeds.start).play(code.assignment, program);
+            checked.link = run.link().ok();
+            checked.grade.solved = true;
+        }
+        self.known.insert(code.key(), checked.clone());
+        checked
+    }
+
+    /// The row of a hand-in that the host failed to check.
+    pub fn unchecked(&self, hand_in: &HandIn, code: &Code) -> Checked {
+        code.unsolved(hand_in, unavailable(self.lang))
+    }
+}

@@ -1,0 +1,95 @@
+//! Files of Python: which assignment each is for.
+
+use workshop::{ID, LISTED};
+
+/// The name of a file without its folders and without `.py`; `None` if it has another ending.
+pub fn stem(path: &str) -> Option<&str> {
+    let name = path.rsplit(['/', '\\']).next()?;
+    let (stem, ending) = name.rsplit_once('.')?;
+    ending.eq_ignore_ascii_case("py").then_some(stem)
+}
+
+/// The assignment that words name by its task, its ID or a title.
+pub fn named(words: &str) -> Option<&'static str> {
+    let id = match words.split_once('/') {
+        Some((lesson, id)) if lesson.trim().eq_ignore_ascii_case(ID) => id.trim(),
+        _ => words,
+    };
+    let is_it = |name: &str| name.eq_ignore_ascii_case(id);
+    let mut all = LISTED.iter();
+    let found = all.find(|it| is_it(it.id) || is_it(&it.title.en) || is_it(&it.title.zh));
+    found.map(|listed| listed.id)
+}
+
+/// What follows `# netsplit:` in the first line, which the page writes when it saves a program.
+pub fn comment(text: &str) -> Option<&str> {
+    let line = text.trim_start().split(['\n', '\r']).next()?;
+    let (key, value) = line.strip_prefix('#')?.split_once(':')?;
+    let is_ours = key.trim().eq_ignore_ascii_case("netsplit");
+    is_ours.then(|| value.trim())
+}
+
+/// The assignment in the name of a file, if there is exactly one.
+pub fn in_name(stem: &str) -> Option<&'static str> {
+    // Blackboard puts the title of the teacher's sheet first.
+    let own = stem.rsplit("_attempt_").next()?.to_ascii_lowercase();
+    let words = own.split(|it: char| !it.is_ascii_lowercase());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    let mut rest = format!("-{}-", words.join("-"));
+    // `cheap-broadcast` is taken out before `broadcast` is looked for.
+    let mut ids: Vec<&str> = LISTED.iter().map(|listed| listed.id).collect();
+    ids.sort_by_key(|id| core::cmp::Reverse(id.len()));
+    ids.retain(|id| {
+        let before = rest.len();
+        for form in [format!("-{id}-"), format!("-{}-", id.replace('-', ""))] {
+            rest = rest.replace(&form, "-");
+        }
+        rest.len() < before
+    });
+    ids.pop().filter(|_| ids.is_empty())
+}
+
+/// Whose a file is that no platform has named: what stands before the assignment, so that `ada/election.py` and
+/// `ada/raft.py` are one student's. Empty if the name does not end in the assignment.
+pub fn owner<'a>(path: &'a str, id: &str) -> &'a str {
+    let end = format!("{id}.py");
+    let split = path.split_at_checked(path.len().saturating_sub(end.len()));
+    let own = split.filter(|(_, last)| last.replace('_', "-").eq_ignore_ascii_case(&end));
+    let own = own.filter(|(before, _)| !before.ends_with(|it: char| it.is_ascii_alphabetic()));
+    own.map_or("", |(before, _)| {
+        before.trim_end_matches(['/', '\\', '_', '-', '.', ' '])
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_gives_the_assignment_only_if_it_is_clear() {
+        for (name, expect) in [
+            ("election", Some("election")),
+            ("ada_1234_cheap-broadcast-1", Some("cheap-broadcast")),
+            ("Cheap_Broadcast (2)", Some("cheap-broadcast")),
+            ("张三uniqueids2", Some("unique-ids")),
+            ("Raft 1_s1_attempt_2026-03-02_paxos", Some("paxos")),
+            ("raft_election", None),
+            ("draft", None),
+        ] {
+            assert_eq!(in_name(name), expect, "{name}");
+        }
+    }
+
+    #[test]
+    fn the_owner_is_what_stands_before_an_assignment_that_ends_the_name() {
+        for (path, expect) in [
+            ("class/ada/Unique_Ids.py", "class/ada"),
+            ("张三-unique-ids.py", "张三"),
+            ("nonunique-ids.py", ""),
+            ("./unique-ids.py", ""),
+            ("sheet_unique-ids_ada.py", ""),
+        ] {
+            assert_eq!(owner(path, "unique-ids"), expect, "{path}");
+        }
+    }
+}
