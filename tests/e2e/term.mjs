@@ -1,6 +1,7 @@
 // A term: a course, students, a platform's download, and marks in the gradebook.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { strToU8, zipSync } from 'fflate';
 import { findings } from './access.mjs';
 import { AT_START, NO_WORKER } from './browser.mjs';
@@ -81,6 +82,31 @@ export default {
     assert.deepEqual(await names.allTextContents(), ['张三', 'Bo Sample', 'Cy Sample']);
     assert.equal(await page.locator('.marks__point a').getAttribute('href'), lines.split(',').at(-1));
     assert.deepEqual(await findings(page), []);
+  },
+
+  async 'a course sets an assignment, and the page grades its programs as the command line does'(visits) {
+    const page = await teacher(visits);
+    await page.locator('input[data-assignment=exactly-once]').check();
+    const course = await page.locator('[data-role=course-link]').inputValue();
+    assert.match(course, /#\/course\?py=exactly-once&l=&v=1$/);
+    const program = (file) => readFile(new URL(`../../crates/workshop/${file}.py`, import.meta.url));
+    const download = await written('submissions.zip', zipSync({
+      'Ada_7001_assignsubmission_file/node.py': await program('tests/solutions/exactly-once/reference'),
+      'Bo_7002_assignsubmission_file/node.py': await program('starters/exactly-once'),
+    }));
+    await page.locator('[data-role=first-seed]').fill('100');
+    await page.locator('[data-role=runs]').fill('20');
+    await page.locator('[data-role=files]').setInputFiles(download);
+    await page.locator('[data-role=conditions]', { hasText: 'seeds 100..120' }).waitFor();
+    assert.equal(String(await saved(page, 'save-marks')), '\ufeffname,id,workshop/exactly-once,total,notes\nAda,7001,1,1,\nBo,7002,0,0,\n');
+    await page.getByText('Every hand-in').click();
+    const rows = printed('grade', download, '--course', course, '--seeds', '100..120').stdout;
+    assert.equal(String(await saved(page, 'save-grades')), `\ufeff${rows}`);
+    assert.ok(rows.includes(hashOf(await page.locator('[data-solved=false] a').getAttribute('href'))));
+    assert.deepEqual(await findings(page), []);
+    await page.getByRole('link', { name: 'Open the course' }).click();
+    const door = await page.getByRole('link', { name: 'Exactly once' }).getAttribute('href');
+    assert.equal(door, '#/lesson/workshop?task=exactly-once&course=py=exactly-once&l=&v=1');
   },
 
   async 'a lesson of a course with own seeds asks for the ID first, and another seed does not count'(visits) {

@@ -167,8 +167,8 @@ async fn homework_shows_what_is_solved_and_leads_to_each_task() {
         .sum::<usize>();
     assert_eq!(
         tasks.all(".task").len(),
-        total,
-        "every task of every lesson"
+        total + workshop::LISTED.len(),
+        "every task of every lesson, and every assignment"
     );
     let count = fill(
         EN.more().tasks_count,
@@ -336,6 +336,41 @@ async fn import(tasks: &Mounted<Lab>, text: &str) -> String {
         wait_ms(10).await;
     }
     tasks.text("[data-role=said]")
+}
+
+#[wasm_bindgen_test]
+async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
+    begin();
+    // A run without parameters or acts, and what follows it.
+    let plain = [b"\x08workshop\0\x07\0\0\0\0\0", &b"0000pass"[..]].concat();
+    let run = netsplit::session::seal_link(&plain);
+    keep("workshop.passed.election", &run);
+    store::set("name", "Ada");
+    let tasks = page(Page::Tasks, "py=election,raft&l=&v=1").await;
+    assert_eq!(tasks.all(".task").len(), 2);
+    tasks.click("[data-role=hand-in-all]").await;
+    assert_eq!(
+        copied_by_hand(&tasks, "dialog .copy > button").await,
+        format!(
+            "Ada,workshop/election,{}#/lesson/workshop?run={run}",
+            place::site()
+        )
+    );
+    tasks.click("dialog [data-close]").await;
+    tasks.click("[data-role=forget]").await;
+    tasks.click("[data-role=forget-all]").await;
+    assert!(tasks.all(".task--solved").is_empty());
+    let solved = read_kept(&format!("election={run}"));
+    let homework = Homework {
+        name: String::new(),
+        lessons: vec![("workshop".to_owned(), solved)],
+    };
+    import(&tasks, &file::write(&homework)).await;
+    assert_eq!(
+        tasks.all(".task--solved[data-assignment=election]").len(),
+        1
+    );
+    assert_eq!(store::get("workshop.passed.election"), Some(run));
 }
 
 #[wasm_bindgen_test]

@@ -6,6 +6,7 @@ use crate::i18n::Lang;
 use crate::ui::picture::download;
 use crate::ui::{chunks, texts};
 use js_sys::{Array, Reflect, Uint8Array};
+use std::ops::Range;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, File, FileList, HtmlInputElement, Url};
 use yew::prelude::*;
@@ -57,14 +58,21 @@ pub async fn bytes(file: &File, taken: usize) -> Option<Vec<u8>> {
     Some(Uint8Array::new(&buffer).to_vec())
 }
 
-/// The order to grade these files.
-pub async fn order(files: Vec<(String, Vec<u8>)>, lang: Lang) -> Vec<u8> {
+/// The order to grade these files, in a course with these assignments.
+pub async fn order(
+    files: Vec<(String, Vec<u8>)>,
+    assignments: Vec<String>,
+    seeds: Range<u64>,
+    lang: Lang,
+) -> Vec<u8> {
     let order = Order {
         files: files
             .iter()
             .map(|(name, bytes)| (name.clone(), bytes.len()))
             .collect(),
         tasks: task_names().await,
+        assignments,
+        seeds,
         lang: lang.tag().to_owned(),
     };
     let mut all = postcard::to_allocvec(&order).unwrap_or_default();

@@ -9,15 +9,21 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::ui::lab::background::{Background, Said, Task};
 use std::cell::{Cell, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{File, HtmlTextAreaElement};
+use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
+use workshop::RUNS_DEFAULT;
 use yew::prelude::*;
 
 /// More notes than these are folded.
 const NOTES_SHOWN: usize = 5;
 /// How long the page grades between two frames when it has no thread, in milliseconds.
 const SLICE_MS: f64 = 30.0;
+
+/// The highest first seed, and the most runs of a program.
+const FIRST_SEED_MAX: u64 = 1_000_000_000;
+const RUNS_MAX: u64 = 100_000;
 
 thread_local! {
     /// The last results, for a teacher who looks at another page and comes back.
@@ -38,12 +44,17 @@ pub enum Msg {
     News(u32, News),
     /// The thread of this round failed: the page does the work itself.
     Alone(u32),
+    /// The page failed too.
+    Failed(u32),
 }
 
 /// The text field, the buttons and the results.
 #[derive(Default)]
 pub struct Grading {
     pasted: NodeRef,
+    /// The fields for the first seed and the number of runs, and what they said when this round began.
+    seed_fields: [NodeRef; 2],
+    seeds: Range<u64>,
     /// Counts the lists, so that news of an earlier one can be told.
     round: Rc<Cell<u32>>,
     order: Vec<u8>,
@@ -53,6 +64,8 @@ pub struct Grading {
     pile: Option<Pile>,
     counts: Option<(usize, usize)>,
     checked: Vec<Checked>,
+    /// How many runs the program that is being checked has passed.
+    runs: Option<u64>,
     /// Each with whether somebody's work may be missing.
     notes: Vec<(bool, String)>,
     graded: Option<Rc<Graded>>,
@@ -82,6 +95,14 @@ impl Component for Grading {
             }
             Msg::News(round, news) if round == self.round.get() => self.hear(news),
             Msg::Alone(round) if round == self.round.get() => self.work_alone(ctx),
+            Msg::Failed(round) if round == self.round.get() => {
+                let words = ctx.props().lang.pick(
+                    "Python could not be loaded, so nothing was graded. Reload the page, and try again.",
+                    "未能加载 Python，因此没有评分。请刷新页面后重试。",
+                );
+                self.notes.insert(0, (true, words.to_owned()));
+                self.counts = None;
+            }
             _ => return false,
         }
         true
@@ -105,6 +126,7 @@ impl Component for Grading {
                 <p>{ lab.grade_intro }</p>
                 <textarea ref={&self.pasted} rows="3" aria-label={lab.grade_lines} spellcheck="false"
                     placeholder="name,task,link" />
+                { self.seeds_choice(*lang) }
                 <div class="beside__row">
                     <button type="button" class="btn btn--primary" onclick={link.callback(|_| Msg::Pasted)}>
                         { lab.grade_start }
@@ -129,7 +151,13 @@ impl Component for Grading {
 impl Grading {
     /// Starts again with these files, or this text.
     fn begin(&mut self, ctx: &Context<Self>, chosen: Vec<File>, pasted: Option<String>) {
+        let [Some(first), Some(runs)] = self.seed_fields.each_ref().map(number) else {
+            return;
+        };
+        self.seeds = first..first + runs;
+        let (assignments, seeds) = (ctx.props().syllabus.assignments.clone(), self.seeds.clone());
         self.round.set(self.round.get() + 1);
+        self.runs = None;
         (self.thread, self.graded, self.counts) = (None, None, Some((0, 0)));
         LAST.take();
         self.notes.clear();
@@ -148,7 +176,8 @@ impl Grading {
                     None => unread.push(format!("{path}{}{}", lab.colon, lab.grade_unread)),
                 }
             }
-            link.send_message(Msg::Ordered(round, files::order(read, lang).await, unread));
+            let order = files::order(read, assignments, seeds, lang).await;
+            link.send_message(Msg::Ordered(round, order, unread));
         });
     }
 
@@ -179,8 +208,10 @@ impl Grading {
                 link.send_message(Msg::News(round, news));
                 present.get() == round
             };
-            // The page has every lesson already, so nothing can be missing.
-            work::grade(&order, SLICE_MS, &post).await;
+            // The page has every lesson already, so only Python can be missing.
+            if !work::grade(&order, SLICE_MS, &post).await {
+                link.send_message(Msg::Failed(round));
+            }
         });
     }
 
@@ -201,17 +232,50 @@ impl Grading {
                 self.notes.sort_by_key(|(is_loss, _)| !is_loss);
                 (self.pile, self.counts, self.checked) = (Some(pile), Some((0, count)), Vec::new());
             }
-            News::Checked(count, checked) => {
+            News::Checked(count, checked, runs) => {
+                self.runs = runs;
                 self.checked.extend(checked);
                 self.counts = self.counts.map(|(done, all)| (done + count, all));
                 if self.counts.take_if(|(done, all)| done >= all).is_some() {
                     let checked = std::mem::take(&mut self.checked);
                     let pile = self.pile.take().filter(|_| !checked.is_empty());
-                    self.graded = pile.map(|pile| Rc::new(Graded { pile, checked }));
+                    let seeds = self.seeds.clone();
+                    self.graded = pile.map(|pile| {
+                        Rc::new(Graded {
+                            pile,
+                            checked,
+                            seeds,
+                        })
+                    });
                     (self.thread, self.order) = (None, Vec::new());
                     LAST.set(self.graded.clone());
                 }
             }
+        }
+    }
+
+    fn seeds_choice(&self, lang: Lang) -> Html {
+        let field = |at: usize,
+                     role: &'static str,
+                     words: &'static str,
+                     [least, usual, most]: [u64; 3]| {
+            // Yew would put a value back at every render, so the usual one stands for an empty field.
+            html! {
+                <label class="field">
+                    <span>{ words }</span>
+                    <input ref={&self.seed_fields[at]} type="number" min={least.to_string()} max={most.to_string()}
+                        placeholder={usual.to_string()} data-role={role} />
+                </label>
+            }
+        };
+        html! {
+            <fieldset class="beside__seeds">
+                <legend>{ lang.pick("Programs in Python (.py files, links with code)", "Python 程序（.py 文件或带代码的链接）") }</legend>
+                <div class="beside__row">
+                    { field(0, "first-seed", lang.pick("First seed", "起始种子"), [0, 0, FIRST_SEED_MAX]) }
+                    { field(1, "runs", lang.pick("Runs of each", "每个程序的运行次数"), [1, RUNS_DEFAULT, RUNS_MAX]) }
+                </div>
+            </fieldset>
         }
     }
 
@@ -248,6 +312,24 @@ impl Grading {
                 &counts.each_ref().map(|count| &**count),
             ),
         };
-        html! { <p role="status" aria-busy="true">{ said }</p> }
+        let count = self.seeds.end - self.seeds.start;
+        html! {
+            <>
+                <p role="status" aria-busy="true">{ said }</p>
+                if let Some(runs) = self.runs {
+                    <p class="quiet">{ say!(lang, "Checking a program: {runs} of {count} runs", "正在检查程序：{runs} / {count} 次运行") }</p>
+                }
+            </>
+        }
+    }
+}
+
+/// The number in a field, or its placeholder. The browser says what is wrong with one that is out of bounds.
+fn number(field: &NodeRef) -> Option<u64> {
+    let field = field.cast::<HtmlInputElement>()?;
+    field.report_validity().then_some(())?;
+    match field.value().is_empty() {
+        true => field.placeholder().parse().ok(),
+        false => Some(field.value_as_number() as u64),
     }
 }

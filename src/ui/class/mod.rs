@@ -4,6 +4,7 @@
 mod files;
 mod grading;
 mod package;
+mod programs;
 mod results;
 mod tables;
 mod work;

@@ -21,9 +21,12 @@ pub struct Props {
 pub fn SavePackage(props: &Props) -> Html {
     let lang = props.lang;
     let (is_busy, failed) = (use_state(|| false), use_state(|| None::<String>));
+    // An LMS keeps 4,096 characters for a student, which is too little for code.
+    let mut syllabus = props.syllabus.clone();
+    let has_assignments = !std::mem::take(&mut syllabus.assignments).is_empty();
+    let is_empty = syllabus.is_empty();
     let press = {
-        let (is_busy, failed, syllabus) =
-            (is_busy.setter(), failed.setter(), props.syllabus.clone());
+        let (is_busy, failed) = (is_busy.setter(), failed.setter());
         move |_: MouseEvent| {
             let (is_busy, failed, syllabus) = (is_busy.clone(), failed.clone(), syllabus.clone());
             is_busy.set(true);
@@ -36,9 +39,15 @@ pub fn SavePackage(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="btn" onclick={press} disabled={*is_busy} data-role="package">
+            <button type="button" class="btn" onclick={press} disabled={*is_busy || is_empty} data-role="package">
                 if *is_busy { { lang.pick("Packing…", "正在打包……") } } else { { lang.pick("Download for an LMS (SCORM)", "下载学习平台用的课件包（SCORM）") } }
             </button>
+            if has_assignments {
+                <p class="quiet" data-role="package-lacks">{ lang.pick(
+                    "A package leaves out the assignments in Python. Hand out the link for those.",
+                    "课件包不含 Python 编程作业，这些作业请用链接布置。",
+                ) }</p>
+            }
             if let Some(why) = &*failed { <p class="notice notice--bad" role="alert">{ why }</p> }
         </>
     }

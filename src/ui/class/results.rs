@@ -3,6 +3,7 @@
 use super::files::{self, chooser, save};
 use super::tables::{HandIns, MarksTable, Shown, task_title};
 use crate::homework::check::Checked;
+use crate::homework::code::conditions;
 use crate::homework::gradebook::Gradebook;
 use crate::homework::intake::Pile;
 use crate::homework::marks::Marks;
@@ -10,6 +11,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::homework::{COLUMNS, csv};
 use crate::i18n::{Lang, fill, say};
 use crate::ui::chunks;
+use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlSelectElement};
@@ -19,6 +21,8 @@ use yew::prelude::*;
 pub struct Graded {
     pub pile: Pile,
     pub checked: Vec<Checked>,
+    /// Those on which its programs were checked.
+    pub seeds: Range<u64>,
 }
 
 /// It never changes, so the same place is the same class.
@@ -73,6 +77,7 @@ pub fn Results(props: &Props) -> Html {
     html! {
         <>
             <p role="status" data-role="graded">{ fill(lab.grade_done, &counts.each_ref().map(|count| &**count)) }</p>
+            { programs(&props.graded, lang) }
             if let Some(copies) = marks.copies(lang) {
                 <p class="notice" data-role="copies">{ copies }</p>
                 <label class="check">
@@ -98,16 +103,28 @@ pub fn Results(props: &Props) -> Html {
             <details>
                 <summary>{ lang.pick("Every hand-in", "每一份提交") }</summary>
                 <HandIns shown={shown.clone()} />
-                <button type="button" class="btn" onclick={saving("grades.csv", grades)}>{ lang.pick("Download as CSV", "下载为 CSV") }</button>
+                <button type="button" class="btn" data-role="save-grades" onclick={saving("grades.csv", grades)}>{ lang.pick("Download as CSV", "下载为 CSV") }</button>
             </details>
         </>
+    }
+}
+
+/// What the verdicts on programs depend on, if there are any.
+fn programs(graded: &Graded, lang: Lang) -> Html {
+    let conditions = conditions(&graded.seeds, lang);
+    html! {
+        if graded.checked.iter().any(Checked::is_program) {
+            <p class="quiet" data-role="conditions">
+                { say!(lang, "Programs were checked with {conditions}.", "检查程序时使用：{conditions}。") }
+            </p>
+        }
     }
 }
 
 /// What `netsplit grade` prints, with the mark by which Excel knows UTF-8.
 fn grades(shown: &Shown) -> String {
     let all = shown.graded.checked.iter().zip(&shown.marks.findings);
-    let all = all.map(|(one, finding)| finding.grade(one, shown.lang).cells());
+    let all = all.map(|(one, finding)| finding.cells(one, shown.lang));
     let lines = all.map(|cells| csv(cells.each_ref().map(|cell| &**cell)) + "\n");
     format!("\u{feff}{}\n{}", csv(COLUMNS), lines.collect::<String>())
 }

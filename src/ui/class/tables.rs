@@ -39,6 +39,12 @@ pub struct Props {
 /// The title of `lesson/task`.
 pub fn task_title(task: &str, lang: Lang) -> AttrValue {
     let (lesson, id) = task.split_once('/').unwrap_or_default();
+    if let Some(listed) = workshop::LISTED
+        .iter()
+        .find(|it| (lesson, id) == (workshop::ID, it.id))
+    {
+        return listed.title.get(lang).into();
+    }
     let found = texts::known(lesson, lang).and_then(|prose| prose.get(&format!("task.{id}")));
     found.map_or_else(|| task.to_owned().into(), |(title, _)| title.into())
 }
@@ -136,7 +142,10 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
 
 /// A link to the run of a hand-in, if it has one. It opens beside the results.
 fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
-    let address = |link: &String| Some(run_address(&lesson_of(link).ok()?, link));
+    let address = |link: &String| match one.is_program() {
+        true => Some(run_address(workshop::ID, link)),
+        false => Some(run_address(&lesson_of(link).ok()?, link)),
+    };
     match one.link.as_ref().and_then(address) {
         Some(href) => {
             html! { <a {href} target="_blank" rel="noopener" title={lang.lab().open_run}>{ words }</a> }

@@ -1,6 +1,8 @@
 //! Reads what was handed in and replays it: in a thread, or where there is none between the page's frames.
 
+use super::programs::{Halt, Programs};
 use crate::homework::check::{Checked, Checker};
+use crate::homework::code::Code;
 use crate::homework::intake::{Intake, Pile, TaskName};
 use crate::i18n::Lang;
 use crate::lessons;
@@ -9,6 +11,8 @@ use crate::ui::chunks::{self, Chunk};
 use crate::ui::later::next_task;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
+use std::mem::take;
+use std::ops::Range;
 
 /// What is to be graded.
 #[derive(Serialize, Deserialize)]
@@ -16,6 +20,10 @@ pub struct Order {
     /// Each file's name, and how many of the bytes that follow the order are its own.
     pub files: Vec<(String, usize)>,
     pub tasks: Vec<TaskName>,
+    /// The assignments that the course sets.
+    pub assignments: Vec<String>,
+    /// Those on which programs are checked.
+    pub seeds: Range<u64>,
     pub lang: String,
 }
 
@@ -24,8 +32,8 @@ pub struct Order {
 pub enum News {
     /// All files are read: the pile without its hand-ins, how many those are, and the files that were refused.
     Read(Pile, usize, Vec<String>),
-    /// So many more hand-ins are replayed.
-    Checked(usize, Vec<Checked>),
+    /// So many more hand-ins are replayed. If the next is a program, how many runs it has passed.
+    Checked(usize, Vec<Checked>, Option<u64>),
 }
 
 pub async fn in_thread(order: Vec<u8>, post: super::Post) -> bool {
@@ -39,16 +47,24 @@ pub async fn grade(order: &[u8], every_ms: f64, post: &dyn Fn(News) -> bool) -> 
         return false;
     };
     let lang = Lang::from_tag(&order.lang).unwrap_or_default();
-    let (mut intake, mut refused) = (Intake::new(&order.tasks, lang), Vec::new());
+    let mut intake = Intake::new(&order.tasks, lang).with_assignments(&order.assignments);
+    let mut refused = Vec::new();
     for (name, length) in &order.files {
         let own = bytes.split_off(..*length).unwrap_or_default();
         refused.extend(intake.add(name, own).err());
     }
     let mut pile = intake.finish();
-    let hand_ins = std::mem::take(&mut pile.hand_ins);
+    let hand_ins = take(&mut pile.hand_ins);
     post(News::Read(pile, hand_ins.len(), refused));
     let checker = Checker::new(chunks::entry, &lessons::stored_links(), lang);
-    let (mut count, mut checked, mut due_ms) = (0, Vec::new(), Date::now() + every_ms);
+    let mut programs = Programs::new(order.seeds, lang);
+    let mut pace = Pace {
+        post,
+        every_ms,
+        due_ms: Date::now() + every_ms,
+        count: 0,
+        checked: Vec::new(),
+    };
     for hand_in in &hand_ins {
         let lesson = lesson_of(&hand_in.row.cells[2]).ok();
         if let Some(lesson) = lesson.and_then(|lesson| chunks::known_id(&lesson))
@@ -56,19 +72,51 @@ pub async fn grade(order: &[u8], every_ms: f64, post: &dyn Fn(News) -> bool) -> 
         {
             return false;
         }
-        count += 1;
-        checked.extend(checker.check(hand_in));
-        if Date::now() >= due_ms {
-            if !post(News::Checked(
-                std::mem::take(&mut count),
-                std::mem::take(&mut checked),
-            )) {
-                return true;
+        if let Some(code) = Code::of(hand_in, lang) {
+            let on_run = async |runs| pace.goes_on(Some(runs)).await;
+            match programs.check(hand_in, &code, on_run).await {
+                Ok(checked) => pace.checked.push(checked),
+                Err(Halt::Unwanted) => return true,
+                Err(Halt::NoPython) => return false,
             }
-            next_task().await;
-            due_ms = Date::now() + every_ms;
+        } else {
+            pace.checked.extend(checker.check(hand_in));
+        }
+        pace.count += 1;
+        if !pace.goes_on(None).await {
+            return true;
         }
     }
-    post(News::Checked(count, checked));
+    pace.tell(None);
     true
+}
+
+/// The results since the last news, and when the next is due.
+struct Pace<'a> {
+    post: &'a dyn Fn(News) -> bool,
+    every_ms: f64,
+    due_ms: f64,
+    count: usize,
+    checked: Vec<Checked>,
+}
+
+impl Pace<'_> {
+    fn tell(&mut self, runs: Option<u64>) -> bool {
+        (self.post)(News::Checked(
+            take(&mut self.count),
+            take(&mut self.checked),
+            runs,
+        ))
+    }
+
+    /// Posts news and lets a frame pass, if that is due. False once no more news is wanted.
+    async fn goes_on(&mut self, runs: Option<u64>) -> bool {
+        if Date::now() < self.due_ms {
+            return true;
+        }
+        let is_wanted = self.tell(runs);
+        next_task().await;
+        self.due_ms = Date::now() + self.every_ms;
+        is_wanted
+    }
 }

@@ -1,9 +1,9 @@
 //! A course: the lessons that a teacher chose, limited to the parts chosen from each.
 
 use super::identity::Identity;
-use super::known;
 use super::row::{Of, task_row};
 use super::words::{Words, use_words};
+use super::{assignments, known};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
@@ -135,7 +135,8 @@ fn home(
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
             if syllabus.key.is_none() || seat::id().is_some() {
-                <ol class="beside__list">{ for entries }</ol>
+                if !course.lessons.is_empty() { <ol class="beside__list">{ for entries }</ol> }
+                { assignments::in_course(syllabus, on_hand_in, lang) }
                 <p class="beside__row">
                     { page_link(strings, Page::Tasks, &format!("?{query}")) }
                     if place::packed_course().is_none() {

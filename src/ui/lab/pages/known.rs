@@ -1,5 +1,6 @@
 //! The reader's homework in browser storage, as the pages read and write it.
 
+use super::assignments;
 use crate::homework::file::Homework;
 use crate::homework::seat::unsigned;
 use crate::homework::{Solved, merge};
@@ -26,9 +27,11 @@ pub struct Taken {
 /// All that is kept.
 pub fn homework() -> Homework {
     let of = |id: &str| (id.to_owned(), solved_before(id));
+    let passed = Some(assignments::passed()).filter(|passed| !passed.is_empty());
+    let passed = passed.map(|passed| (workshop::ID.to_owned(), passed));
     Homework {
         name: name(),
-        lessons: chunks::ids().map(of).collect(),
+        lessons: chunks::ids().map(of).chain(passed).collect(),
     }
 }
 
@@ -36,7 +39,10 @@ pub fn homework() -> Homework {
 pub fn is_kept() -> bool {
     let homework = homework();
     let lessons = homework.lessons.iter();
-    let refused = lessons.filter(|(lesson, solved)| !solved.is_empty() && !keep(lesson, solved));
+    let refused = lessons.filter(|(lesson, solved)| match &**lesson {
+        workshop::ID => !solved.iter().all(assignments::keep),
+        _ => !solved.is_empty() && !keep(lesson, solved),
+    });
     let refused = refused.count();
     set_name(&homework.name) && refused == 0
 }
@@ -49,6 +55,10 @@ pub async fn take(file: &Homework) -> Taken {
         unsolved: 0,
     };
     for (lesson, theirs) in &file.lessons {
+        if lesson == workshop::ID {
+            take_programs(theirs, &mut taken);
+            continue;
+        }
         if let Some(lesson) = chunks::known_id(lesson).filter(|_| !theirs.is_empty()) {
             // A course's page has only its own lessons. The tasks of one that does not come are left out.
             let _ = Chunk::Whole(lesson).fetch().await;
@@ -90,6 +100,21 @@ pub async fn take(file: &Homework) -> Taken {
         });
     }
     taken
+}
+
+/// Programs are taken unchecked: a check takes minutes, and the teacher makes one anyway.
+fn take_programs(theirs: &[Solved], taken: &mut Taken) {
+    let mine = assignments::passed();
+    for solved in theirs {
+        if workshop::LISTED.iter().all(|it| it.id != solved.id) {
+            taken.left_out += 1;
+        } else if solved.link.is_none() {
+            taken.unsolved += 1;
+        } else if mine.iter().all(|own| own.id != solved.id) {
+            assignments::keep(solved);
+            taken.added += 1;
+        }
+    }
 }
 
 /// Whether a run does what it is kept for. One that was never kept can not be asked, nor one of another
@@ -137,6 +162,7 @@ pub fn forget() {
     for start in ["solved.", "id."] {
         store::remove_all(start);
     }
+    assignments::forget();
     set_name("");
     set_course("");
 }

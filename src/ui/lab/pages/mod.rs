@@ -1,6 +1,7 @@
 //! The non-lesson pages: homework, a teacher's course and guides, and the broken variants. Their CSS loads with them,
 //! so that it does not delay a first visit.
 
+mod assignments;
 mod broken;
 mod choosing;
 mod compare;

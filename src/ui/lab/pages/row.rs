@@ -50,7 +50,8 @@ pub fn task_row(of: &Of<'_>, id: &str) -> Html {
     }
 }
 
-fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
+/// The buttons for the run of a solved task.
+pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
     let (lab, more) = (of.lang.lab(), of.lang.strings().more());
     let runs = kept_runs(of.lesson, core::slice::from_ref(solved), |_| true);
     if runs.is_empty() {

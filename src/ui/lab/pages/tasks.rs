@@ -1,10 +1,10 @@
 //! Homework: every lesson's tasks, which are solved, and how to hand them in.
 
 use super::fold::Fold;
-use super::known;
 use super::row::{Of, task_row};
 use super::transfer::Transfer;
 use super::words::{Words, use_words};
+use super::{assignments, known};
 use crate::homework::Solved;
 use crate::homework::file::{self, Homework};
 use crate::homework::syllabus::Syllabus;
@@ -66,10 +66,7 @@ pub fn Tasks(props: &Props) -> Html {
         name: signed_name(),
         ..homework.clone()
     };
-    let runs: Vec<Run> = shown
-        .iter()
-        .flat_map(|shown| runs(shown, &homework))
-        .collect();
+    let runs = runs(&shown, course.as_ref(), &homework);
     // In an LMS the homework is kept there.
     let is_here = place::packed_course().is_none();
     html! {
@@ -92,7 +89,10 @@ pub fn Tasks(props: &Props) -> Html {
                     onclick={on_hand_in.reform(move |_: MouseEvent| runs.clone())}>{ lab.hand_in_all }</button>
             </div>
             if is_here { <Transfer text={file::write(&signed)} {lang} on_change={&changed} /> }
-            <div>{ for shown.iter().map(|shown| lesson(lang, shown, &homework, &words, &on_hand_in)) }</div>
+            <div>
+                <>{ for shown.iter().map(|shown| lesson(lang, shown, &homework, &words, &on_hand_in)) }</>
+                { assignments::fold(course.as_ref(), &on_hand_in, lang) }
+            </div>
             if let Some(runs) = &*handed_in {
                 <HandIn runs={runs.clone()} on_close={close} />
             }
@@ -100,12 +100,15 @@ pub fn Tasks(props: &Props) -> Html {
     }
 }
 
-/// The runs that solved the tasks that are shown.
-fn runs(shown: &Shown, homework: &Homework) -> Vec<Run> {
-    let id = shown.entry.about.id;
-    kept_runs(id, solved_of(id, homework), |task| {
-        shown.tasks.contains(&task)
-    })
+/// The runs that solved the tasks that are shown, and the programs that passed the assignments.
+fn runs(shown: &[Shown], course: Option<&Syllabus>, homework: &Homework) -> Vec<Run> {
+    let runs =
+        |id, tasks: &[&str]| kept_runs(id, solved_of(id, homework), |it| tasks.contains(&it));
+    let set: Vec<&str> = assignments::of(course).iter().map(|it| it.id).collect();
+    let of_lessons = shown
+        .iter()
+        .flat_map(|it| runs(it.entry.about.id, &it.tasks));
+    of_lessons.chain(runs(workshop::ID, &set)).collect()
 }
 
 /// A lesson's solved tasks.

@@ -1,6 +1,7 @@
 //! The page for teachers: the course editor, and grading. The choices are stored in the page's URL, so they persist
 //! and can be edited later.
 
+use super::assignments;
 use super::choosing::Choosing;
 use super::copy::CopyButton;
 use super::words::{every_lesson, use_words};
@@ -84,6 +85,7 @@ pub fn Teach(props: &Props) -> Html {
                 <h3 id="teach-lessons">{ lab.teach_lessons }</h3>
                 <ul class="beside__list beside__lessons">{ for chunks::entries().map(lesson) }</ul>
             </section>
+            { assignments::chooser(&syllabus, &set, lang) }
             { copying(lang, &syllabus, &set) }
             { result(lang, &syllabus) }
             { earlier_course(lang, &syllabus, &set) }
@@ -116,6 +118,7 @@ fn known(mut syllabus: Syllabus) -> Syllabus {
         keep(lesson, names);
         !names.is_empty()
     });
+    keep(workshop::ID, &mut syllabus.assignments);
     syllabus
 }
 
@@ -244,7 +247,7 @@ fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> 
         }
     };
     let count = syllabus.rules(chunks::entry, &[]).tasks.len();
-    let help = match syllabus.course.lessons.is_empty() {
+    let help = match syllabus.is_empty() {
         true => say!(
             lang,
             "Without a course, every task that is handed in counts.",
@@ -275,7 +278,7 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
     html! {
         <section class="beside__result" aria-labelledby="teach-result">
             <h3 id="teach-result">{ lab.teach_result }</h3>
-            if syllabus.course.lessons.is_empty() {
+            if syllabus.is_empty() {
                 <p class="quiet">{ lab.teach_none }</p>
             } else {
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}

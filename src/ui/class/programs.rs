@@ -1,0 +1,72 @@
+//! Checks the programs of a class, run by run, so that there is news between the runs.
+
+use crate::homework::check::Checked;
+use crate::homework::code::{Code, Judge};
+use crate::homework::intake::HandIn;
+use crate::i18n::Lang;
+use python::Python;
+use std::ops::Range;
+use workshop::{Checker, Program, Report};
+
+/// Why a hand-in has no result.
+pub enum Halt {
+    /// The interpreter did not come.
+    NoPython,
+    /// Nobody waits for it any more.
+    Unwanted,
+}
+
+/// The interpreter is fetched for the first program that has to be run.
+pub struct Programs {
+    seeds: Range<u64>,
+    python: Option<Python>,
+    judge: Judge,
+}
+
+impl Programs {
+    pub fn new(seeds: Range<u64>, lang: Lang) -> Self {
+        Self {
+            judge: Judge::new(seeds.clone(), lang),
+            seeds,
+            python: None,
+        }
+    }
+
+    /// The result of a hand-in. `on_run` is told how many runs have passed, and says whether to go on.
+    pub async fn check(
+        &mut self,
+        hand_in: &HandIn,
+        code: &Code,
+        mut on_run: impl AsyncFnMut(u64) -> bool,
+    ) -> Result<Checked, Halt> {
+        if let Some(checked) = self.judge.known(hand_in, code) {
+            return Ok(checked);
+        }
+        if self.python.is_none() {
+            self.python = crate::ui::python::start().await;
+        }
+        let python = self.python.as_ref();
+        let program = python.and_then(|python| Program::new(python, &code.source).ok());
+        let program = program.ok_or(Halt::NoPython)?;
+        let checker = Checker::new(code.assignment, program.clone());
+        let Ok(calm) = checker.calm() else {
+            return Ok(self.judge.unchecked(hand_in, code));
+        };
+        let mut report = Report::new(0, calm.costs, calm.failure);
+        for seed in self.seeds.clone() {
+            if report.failure.is_some() {
+                break;
+            }
+            if !on_run(report.runs).await {
+                return Err(Halt::Unwanted);
+            }
+            report.runs += 1;
+            // A run that passes is not shrunk, so it costs no more this way.
+            let Ok(failure) = checker.failure(seed) else {
+                return Ok(self.judge.unchecked(hand_in, code));
+            };
+            report.failure = failure;
+        }
+        Ok(self.judge.enter(hand_in, code, &program, &report))
+    }
+}

@@ -1,0 +1,149 @@
+//! The workshop's assignments on the pages of homework and courses. Only their list is named here: anything more
+//! would bring the interpreter into this chunk.
+
+use super::row::{Of, handing_in};
+use crate::homework::Solved;
+use crate::homework::syllabus::Syllabus;
+use crate::i18n::{Lang, fill};
+use crate::ui::hand_in::Run;
+use crate::ui::panels::prose::Prose;
+use crate::ui::panels::tasks::light;
+use crate::ui::store;
+use workshop::{ID, LISTED, Listed};
+use yew::prelude::*;
+
+/// Under this and its ID, the workshop keeps a link with the last program that passed an assignment's check.
+const PASSED: &str = "workshop.passed.";
+
+/// The assignments that were passed, each with its program's link.
+pub fn passed() -> Vec<Solved> {
+    let solved = |listed: &Listed| {
+        let link = store::get(&format!("{PASSED}{}", listed.id))?;
+        (!link.is_empty()).then(|| Solved {
+            id: listed.id.to_owned(),
+            link: Some(link),
+        })
+    };
+    LISTED.iter().filter_map(solved).collect()
+}
+
+/// Keeps the link of a passed assignment. False if the browser refuses.
+pub fn keep(solved: &Solved) -> bool {
+    let link = solved.link.as_deref().unwrap_or_default();
+    store::set(&format!("{PASSED}{}", solved.id), link)
+}
+
+/// Forgets which were passed. Drafts stay.
+pub fn forget() {
+    for solved in passed() {
+        keep(&Solved {
+            link: None,
+            ..solved
+        });
+    }
+}
+
+/// Those that a course sets; without one, all.
+pub fn of(course: Option<&Syllabus>) -> Vec<&'static Listed> {
+    let is_set = |listed: &&Listed| {
+        course.is_none_or(|course| course.assignments.iter().any(|id| id == listed.id))
+    };
+    LISTED.iter().filter(is_set).collect()
+}
+
+fn heading(lang: Lang) -> &'static str {
+    lang.pick("Assignments in Python", "Python 编程作业")
+}
+
+/// Those of a course, or all, each with its state.
+fn list(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
+    let (solved, query) = (passed(), course.map(Syllabus::query));
+    let place = Of {
+        lesson: ID,
+        prose: Prose(&[]),
+        solved: &solved,
+        course: query.as_deref(),
+        on_hand_in,
+        lang,
+    };
+    let within = query.as_ref().map(|query| format!("&course={query}"));
+    let row = |listed: &'static Listed| {
+        let solved = solved.iter().find(|solved| solved.id == listed.id);
+        let title = AttrValue::from(listed.title.get(lang));
+        let href = listed.hash() + within.as_deref().unwrap_or_default();
+        html! {
+            <li key={listed.id} class={classes!("task", solved.map(|_| "task--solved"))} data-assignment={listed.id}>
+                <h3><a {href}>{ &title }</a>{ light(lang.strings(), solved.is_some()) }</h3>
+                { solved.map(|solved| handing_in(&place, solved, &title)) }
+            </li>
+        }
+    };
+    html! { <ol class="beside__list">{ for of(course).into_iter().map(row) }</ol> }
+}
+
+/// Their part of a course's page.
+pub fn in_course(course: &Syllabus, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
+    html! {
+        if !of(Some(course)).is_empty() {
+            <div class="beside__lesson" data-role="assignments">
+                <h2>{ heading(lang) }</h2>
+                <p>{ lang.pick(
+                    "Write the node yourself. Once it passes the check, hand it in here. Your teacher checks it again, perhaps with other seeds.",
+                    "自己编写节点。通过检查后在这里提交。老师会重新检查，所用的种子可能不同。",
+                ) }</p>
+                { list(Some(course), on_hand_in, lang) }
+            </div>
+        }
+    }
+}
+
+/// Their part of the page of homework.
+pub fn fold(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
+    let (shown, solved) = (of(course), passed());
+    let is_shown = |solved: &&Solved| shown.iter().any(|listed| listed.id == solved.id);
+    let (count, all) = (solved.iter().filter(is_shown).count(), shown.len());
+    let is_open =
+        course.is_some_and(|it| it.course.lessons.is_empty()) || (1..all).contains(&count);
+    let words = lang.strings().more().tasks_count;
+    let words = fill(words, &[&count.to_string(), &all.to_string()]);
+    html! {
+        if all > 0 {
+            <details class="beside__fold" data-role="assignments" open={is_open}>
+                <summary><h2>{ heading(lang) }<small class="quiet">{ words }</small></h2></summary>
+                <div>{ list(course, on_hand_in, lang) }</div>
+            </details>
+        }
+    }
+}
+
+/// Their part of the course editor.
+pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
+    let choice = |listed: &'static Listed| {
+        let is_set = |id: &str| syllabus.assignments.iter().any(|set| set == id);
+        let ids = LISTED.iter().map(|other| other.id);
+        let ids = ids.filter(|id| is_set(id) != (*id == listed.id));
+        let mut toggled = syllabus.clone();
+        toggled.assignments = ids.map(str::to_owned).collect();
+        let (title, open) = (listed.title.get(lang), lang.pick("Open", "打开"));
+        html! {
+            <div class="beside__choice">
+                <label class="check">
+                    <input type="checkbox" checked={is_set(listed.id)} data-assignment={listed.id}
+                        onchange={set.reform(move |_: Event| toggled.clone())} />
+                    <span>{ title }</span>
+                </label>
+                <a class="btn btn--quiet" href={listed.hash()} aria-label={format!("{open}{}{title}", lang.lab().colon)}>{ open }</a>
+            </div>
+        }
+    };
+    html! {
+        <fieldset data-role="assignments">
+            <legend>{ heading(lang) }</legend>
+            <p class="quiet">{ lang.pick(
+                "Students write the node and hand in its code. Each assignment earns one point if no run fails.",
+                "学生编写节点并提交代码。所有运行都没有失败时，每个编程作业得一分。",
+            ) }</p>
+            { for LISTED.iter().map(choice) }
+        </fieldset>
+    }
+}
