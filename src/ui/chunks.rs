@@ -8,8 +8,9 @@ use super::class::{CLASS, ClassParts};
 use super::home::{HOME, Home};
 use super::lab::pages::{PAGES, Pages};
 use super::lab::{LabParts, PARTS};
+use super::lesson_page::inside::{INSIDE, Inside};
 use super::lesson_page::{TOOLS, Tools};
-use super::panels::{PANELS, Panels};
+use super::panels::Panels;
 use super::settings::use_prefs;
 use super::sheet::wear;
 use super::texts;
@@ -43,9 +44,10 @@ pub enum Chunk {
     Home,
     /// The codec for run links. Every chunk except lessons and the home page also loads it.
     Links,
-    /// Grading and packing, for teachers.
-    Class,
 }
+
+/// Grading and packing, for teachers. No lesson has this name.
+pub(super) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
 
 kit::chunk! {
     lab;
@@ -68,7 +70,7 @@ kit::chunk! {
 kit::chunk! {
     panels;
     /// The inspector, and the tabs of the story besides the first.
-    fn fetch_panels() -> &'static Panels { &PANELS }
+    fn fetch_panels() -> &'static Inside { &INSIDE }
 }
 
 kit::chunk! {
@@ -97,7 +99,7 @@ struct Here {
     lab: Cell<Option<&'static LabParts>>,
     pages: Cell<Option<&'static Pages>>,
     tools: Cell<Option<&'static Tools>>,
-    panels: Cell<Option<&'static Panels>>,
+    panels: Cell<Option<&'static Inside>>,
     home: Cell<Option<&'static Home>>,
     class: Cell<Option<&'static ClassParts>>,
     workshop: Cell<Option<&'static WorkshopParts>>,
@@ -118,7 +120,7 @@ impl Here {
             lab: Cell::new(Some(&PARTS)),
             pages: Cell::new(Some(&PAGES)),
             tools: Cell::new(Some(&TOOLS)),
-            panels: Cell::new(Some(&PANELS)),
+            panels: Cell::new(Some(&INSIDE)),
             home: Cell::new(Some(&HOME)),
             class: Cell::new(Some(&CLASS)),
             workshop: Cell::new(Some(&WORKSHOP)),
@@ -164,6 +166,11 @@ pub fn tools() -> Option<&'static Tools> {
 
 /// The inspector and the story tabs, if loaded.
 pub fn panels() -> Option<&'static Panels> {
+    Some(inside()?.panels)
+}
+
+/// The same with the lesson page's side of them.
+pub(super) fn inside() -> Option<&'static Inside> {
     HERE.with(|here| here.panels.get())
 }
 
@@ -203,6 +210,7 @@ impl Chunk {
         match self {
             Self::Lesson(workshop::ID) => workshop().is_some(),
             Self::Lesson(id) => opening(id).is_some(),
+            CLASS_CHUNK => class().is_some(),
             Self::Whole(id) => entry(id).is_some(),
             Self::Lab => lab().is_some(),
             Self::Pages => pages().is_some(),
@@ -210,7 +218,6 @@ impl Chunk {
             Self::Panels => panels().is_some(),
             Self::Home => home().is_some(),
             Self::Links => has_links(),
-            Self::Class => class().is_some(),
         }
     }
 
@@ -232,6 +239,10 @@ impl Chunk {
             Self::Lesson(id) => {
                 let come = lessons::fetch_opening(id).ok_or(Missing)?.await?;
                 HERE.with(|here| here.openings.borrow_mut().push(come));
+            }
+            CLASS_CHUNK => {
+                let come = fetch_class().await?;
+                HERE.with(|here| here.class.set(Some(come)));
             }
             Self::Whole(id) => {
                 let come = lessons::fetch_entry(id).ok_or(Missing)?.await?;
@@ -257,16 +268,12 @@ impl Chunk {
             }
             Self::Panels => {
                 let come = fetch_panels().await?;
-                wear(come.style);
+                wear(come.panels.style);
                 HERE.with(|here| here.panels.set(Some(come)));
             }
             Self::Home => {
                 let come = fetch_home().await?;
                 HERE.with(|here| here.home.set(Some(come)));
-            }
-            Self::Class => {
-                let come = fetch_class().await?;
-                HERE.with(|here| here.class.set(Some(come)));
             }
         }
         Ok(())

@@ -25,6 +25,9 @@ const FAILURES: [&str; 3] = [
     "mistake.half-cut",
 ];
 
+/// The assignments that the page shows: the first, one in the middle, and the last.
+const ASSIGNMENTS: [&str; 3] = ["exactly-once", "election", "raft"];
+
 /// The exports of the home page chunk.
 pub struct Home {
     /// Draws the page.
@@ -68,14 +71,23 @@ struct GlimpseProps {
     lang: Lang,
 }
 
-/// The way to the workshop.
+/// The way to the workshop, and to its first assignments.
 fn assignments(lang: Lang) -> Html {
+    let one = |listed: &'static workshop::Listed| {
+        html! {
+            <li><a class="home__assignment" href={listed.hash()}><strong>{ listed.title.get(lang) }</strong></a></li>
+        }
+    };
+    let shown = workshop::LISTED
+        .iter()
+        .filter(|it| ASSIGNMENTS.contains(&it.id));
     html! {
-        <section class="home__head" aria-labelledby="workshop-title">
-            <h2 id="workshop-title">{ lang.pick("Workshop", "编程工坊") }</h2>
-            <a href={LessonRoute::start(workshop::ID).hash()}>
-                { lang.pick("Write the node yourself, in Python", "自己用 Python 编写节点") }
-            </a>
+        <section class="home__workshop" aria-labelledby="workshop-title">
+            <div class="home__head">
+                <h2 id="workshop-title">{ lang.pick("Write the node yourself, in Python", "自己用 Python 编写节点") }</h2>
+                <a href={LessonRoute::start(workshop::ID).hash()}>{ lang.pick("All assignments", "全部作业") }</a>
+            </div>
+            <ul>{ for shown.map(one) }</ul>
         </section>
     }
 }

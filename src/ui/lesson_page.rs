@@ -9,6 +9,7 @@ mod frame;
 mod given;
 mod hall;
 pub(super) mod hosted;
+pub(super) mod inside;
 mod news;
 mod opening;
 mod overlay;
@@ -45,7 +46,7 @@ pub use opening::{bring, cell, come_to};
 pub use overlay::{TOOLS, Tools};
 use playback::Playback;
 use shown::Shown;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -314,7 +315,8 @@ struct Links {
     word: Callback<Option<AttrValue>>,
     point: Callback<Option<Thing>>,
     mean: Callback<Vec<Vec<NodeId>>>,
-    queries: Option<Queries>,
+    /// Made when the inspector is first shown.
+    queries: OnceCell<Queries>,
     lanes: Option<LanesQuery>,
     /// The numbers under the stage, where the run has any.
     chart: Option<Callback<(), Option<Chart>>>,
@@ -559,8 +561,8 @@ impl Links {
             point: link.callback(Msg::Point),
             mean: link.callback(Msg::Mean),
             chart: run.clone().and_then(|run| opening::chart(run, lang)),
-            lanes: run.clone().map(|run| opening::lanes(run, lang)),
-            queries: run.map(|run| opening::queries(&run, lang)),
+            lanes: run.map(|run| opening::lanes(run, lang)),
+            queries: OnceCell::new(),
         }
     }
 }

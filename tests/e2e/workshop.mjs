@@ -97,7 +97,7 @@ export default {
     await type(page, 'node.role = "<i>x</i>"\nprint("<img src=x>")\ndef on_request(req):\n    reply(req, 1 / 0)\n');
     await role(page, 'run-program').click();
     await verdict(page, /第 4 行：ZeroDivisionError/);
-    assert.equal(await role(page, 'prints').innerText(), 'S1：<img src=x>');
+    assert.equal(await role(page, 'prints').innerText(), '0.000 s  S1：<img src=x>');
     assert.match(await page.locator('.stage').textContent(), /出错/);
     assert.equal(await page.locator('.workshop :is(img, i)').count(), 0);
   },

@@ -59,6 +59,7 @@ async fn mount_route(route: LessonRoute, run: Option<RunCell>) -> Mounted {
             route,
             opened,
             replayed: None,
+            host: None,
         },
     );
     let app = Some(app.render());

@@ -24,8 +24,10 @@ pub const PANELS: &str = "panels";
 pub const LINKS: &str = "links";
 /// The chunk of the page where students write Python.
 pub const WORKSHOP: &str = "workshop";
+/// The chunk that grades.
+const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 7] = [HOME, PANELS, LINKS, WORKSHOP, "class", "pages", "tools"];
+const NO_LESSONS: [&str; 7] = [HOME, PANELS, LINKS, WORKSHOP, CLASS, "pages", "tools"];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -79,6 +81,10 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
             .iter()
             .filter(|name| !homes.contains(lesson_of(name)));
         let mut others: BTreeSet<String> = others.cloned().collect();
+        // Grading runs programs too, and loads the workshop for it.
+        if others.contains(WORKSHOP) {
+            others.remove(CLASS);
+        }
         // Few open the workshop, so it takes a copy rather than move a piece to a chunk that more visits load.
         let is_copied = !has_variables(file) && others.remove(WORKSHOP);
         if !others.is_empty() {
@@ -151,6 +157,7 @@ fn wanted(chunk: &str) -> Vec<&str> {
         HOME | LINKS => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | LAB => vec![SHARED, BASE, LINKS, PARTS],
+        CLASS => vec![SHARED, BASE, LINKS, PARTS, FACES, WORKSHOP],
         _ if NO_LESSONS.contains(&chunk) => vec![SHARED, BASE, LINKS, PARTS, FACES],
         _ => match chunk.strip_suffix(LAB_OF) {
             Some(lesson) => vec![SHARED, BASE, LINKS, PARTS, LAB, lesson],
@@ -252,6 +259,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["paxos", "raft", "retry", "tools"], SHARED);
         check(&["paxos_lab", "raft"], "paxos_lab raft");
         check(&["links", "tools"], LINKS);
+        check(&["class", "workshop"], WORKSHOP);
         check(&["home", "lab", "links"], BASE);
         check(&["lab", "tools"], PARTS);
         check(&["panels", "raft", "tools"], "faces raft");
@@ -278,6 +286,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     fn variables_are_loaded_once() {
         assert_eq!(homes(&["paxos", "raft"], true), SHARED);
         assert_eq!(homes(&["raft", "raft_lab"], true), "raft");
+        assert_eq!(homes(&["class", "workshop"], true), WORKSHOP);
     }
 
     #[test]

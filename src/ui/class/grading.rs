@@ -7,7 +7,7 @@ use crate::homework::check::Checked;
 use crate::homework::intake::Pile;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
-use crate::ui::lab::background::{Background, Said, Task};
+use crate::ui::lab::thread::{OF_CLASS, Thread, Word};
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
@@ -58,7 +58,7 @@ pub struct Grading {
     /// Counts the lists, so that news of an earlier one can be told.
     round: Rc<Cell<u32>>,
     order: Vec<u8>,
-    thread: Option<Background>,
+    thread: Option<Thread>,
     unread: Vec<String>,
     /// The work that is under way: the pile, how many of how many hand-ins are replayed, and their results.
     pile: Option<Pile>,
@@ -183,17 +183,16 @@ impl Grading {
 
     fn start(&mut self, ctx: &Context<Self>) {
         let (round, link, failed) = (self.round.get(), ctx.link().clone(), ctx.link().clone());
-        let on_said = move |said| {
-            if let Said::Class(news) = said
+        let on_word = move |word| {
+            if let Word::Bytes(news) = word
                 && let Ok(news) = postcard::from_bytes(&news)
             {
                 link.send_message(Msg::News(round, news));
             }
         };
-        let task = Task::Class(self.order.clone());
-        self.thread = Background::start(&task, on_said, move || {
-            failed.send_message(Msg::Alone(round))
-        });
+        let on_error = Rc::new(move || failed.send_message(Msg::Alone(round)));
+        let order = [&[OF_CLASS], &self.order[..]].concat();
+        self.thread = Thread::start(&order, Box::new(on_word), on_error);
         if self.thread.is_none() {
             self.work_alone(ctx);
         }

@@ -25,8 +25,6 @@ pub enum Task {
     Grade(Vec<Row>, String),
     /// A recorded history: its text, the name of its model, and its initial value.
     History(String, String, String),
-    /// The files of a class. Only the chunk that grades knows the encoding.
-    Class(Vec<u8>),
 }
 
 /// Trials of an experiment.
@@ -88,8 +86,6 @@ pub enum Said {
     Graded(Vec<Grade>),
     /// News of a recorded history. Only the chunk of the pages knows the encoding, which keeps the lab small.
     History(Vec<u8>),
-    /// News of a class.
-    Class(Vec<u8>),
 }
 
 /// The result of an exhaustive search.

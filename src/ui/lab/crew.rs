@@ -69,7 +69,7 @@ pub fn start(
         let (crew, on_said) = (Rc::clone(&crew), Rc::clone(&on_said));
         let on_word = move |word| match word {
             Word::Said(said) => on_said(said),
-            Word::Workshop(_) => {}
+            Word::Bytes(_) => {}
             Word::Scouted(reports, began_ms) => {
                 crew.borrow_mut().take(first as usize, &reports, began_ms);
                 let cleared = crew.borrow().scouting.cleared();

@@ -1,7 +1,7 @@
 //! The lab as a thread: see [`super::background`] for the page's side.
 
 use super::background::{DONE, End, Explored, FAILED, Hunt, Said, Task, Trials, Way};
-use super::thread::{OF_WORKSHOP, Part, Word};
+use super::thread::{OF_CLASS, OF_WORKSHOP, Part, Word};
 use crate::checks::Kind;
 use crate::explore::{Bounds, Stopped};
 use crate::homework::{Row, grade};
@@ -32,8 +32,8 @@ pub fn listen() {
         let bytes = event.data().dyn_into::<Uint8Array>().ok();
         let order = bytes.map(|bytes| bytes.to_vec()).unwrap_or_default();
         spawn_local(async move {
-            if let [OF_WORKSHOP, order @ ..] = &order[..] {
-                of_workshop(order).await;
+            if let [whose @ (OF_CLASS | OF_WORKSHOP), order @ ..] = &order[..] {
+                pass_on(*whose, order).await;
             } else if let Ok((task, part)) = postcard::from_bytes(&order) {
                 carry_out(task, part).await;
             }
@@ -50,10 +50,18 @@ pub fn fail() {
     post(&FAILED.into());
 }
 
-async fn of_workshop(order: &[u8]) {
-    let come = Chunk::Lesson(workshop::ID).fetch().await.ok();
-    match come.and_then(|()| chunks::workshop()) {
-        Some(it) if (it.work)(order.to_vec(), |done| send(&Word::Workshop(done))).await => {}
+/// Hands an order to the chunk that knows it.
+async fn pass_on(whose: u8, order: &[u8]) {
+    let chunk = match whose {
+        OF_CLASS => chunks::CLASS_CHUNK,
+        _ => Chunk::Lesson(workshop::ID),
+    };
+    let work = chunk.fetch().await.ok().and_then(|()| match whose {
+        OF_CLASS => Some(chunks::class()?.work),
+        _ => Some(chunks::workshop()?.work),
+    });
+    match work {
+        Some(work) if work(order.to_vec(), |news| send(&Word::Bytes(news))).await => {}
         _ => fail(),
     }
 }
@@ -62,7 +70,7 @@ async fn of_workshop(order: &[u8]) {
 async fn carry_out(task: Task, part: Part) {
     let lesson = match &task {
         // It has runs of many lessons, and fetches them itself.
-        Task::Grade(..) | Task::Class(_) => "",
+        Task::Grade(..) => "",
         Task::History(..) => "",
         Task::Trials(trials) => &*trials.lesson,
         Task::Hunt(hunt) => &hunt.lesson,
@@ -78,7 +86,6 @@ async fn carry_out(task: Task, part: Part) {
         Task::Hunt(hunt) if hunt.is_every => say(Said::Explored(every(&hunt))),
         Task::Hunt(hunt) => look(&hunt, part).await,
         Task::Grade(rows, lang) => mark(&rows, &lang).await,
-        Task::Class(order) => class(order).await,
         Task::History(text, model, initial) => history(&text, &model, &initial).await,
         Task::Linear(lesson, link, limit, lang) => say(linear(&lesson, &link, limit, &lang)),
     }
@@ -289,17 +296,6 @@ async fn mark(rows: &[Row], lang: &str) {
         }
     }
     say(Said::Graded(grades));
-}
-
-/// Grades a class, with the chunk that does.
-async fn class(order: Vec<u8>) {
-    let fetched = Chunk::Class.fetch().await;
-    let Some(class) = fetched.ok().and_then(|()| chunks::class()) else {
-        return fail();
-    };
-    if !(class.work)(order, |news| say(Said::Class(news))).await {
-        fail();
-    }
 }
 
 /// Checks a recorded history. The readers and models come with the chunk of the pages.

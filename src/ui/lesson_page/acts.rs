@@ -1,6 +1,5 @@
 //! How the page handles actions from its components.
 
-use super::deadline::Deadline;
 use super::given::Given;
 use super::opening::{any_seed, cell, is_set_up, leave_focus, wear_presenter};
 use super::playback::Motion;
@@ -15,7 +14,6 @@ use crate::ui::chunks::{self, Chunk};
 use crate::ui::notices::Tone;
 use crate::ui::panels::story_column::TASKS_TAB;
 use crate::ui::play::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
-use crate::ui::route::Route;
 use crate::ui::store;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -109,7 +107,8 @@ impl LessonPage {
             Act::Inside => self.look_inside(!self.panes.inside),
             Act::MoreWords => self.want_words(ctx),
             Act::Notice(text) => self.notify(Tone::Good, text),
-            Act::Adopt(address) => self.adopt(&address),
+            // Only the inspector asks for this.
+            Act::Adopt(address) => chunks::inside().map_or((), |it| (it.adopt)(self, &address)),
             Act::Warn(text) => self.notify(Tone::Bad, text.to_owned()),
             moved => self.move_to(moved),
         }
@@ -263,35 +262,13 @@ impl LessonPage {
     }
 
     /// Tells the reader which branch the run is now on.
-    fn tell_branch(&mut self) {
+    pub(super) fn tell_branch(&mut self) {
         let current = self.shown.branches.iter().find(|branch| branch.current);
         let name = crate::ui::branches::branch_name(self.prefs.strings(), current);
         self.notify(
             Tone::Info,
             fill(crate::ui::menus::words::BRANCHED.get(self.lang()), &[&name]),
         );
-    }
-
-    /// Takes up the run of a link as a branch, or opens it when it is another run.
-    fn adopt(&mut self, address: &str) {
-        let Route::Lesson(route) = Route::parse(address) else {
-            return;
-        };
-        let link = route.run.as_deref().unwrap_or_default();
-        let Some(run) = self.run.clone() else { return };
-        self.leave_drive();
-        self.pause();
-        if run.borrow_mut().adopt(link) == Ok(true) {
-            self.source.deadline = Deadline::of(&route, run.borrow().as_ref());
-            self.source.acted = true;
-            self.refresh();
-            self.tell_branch();
-            return;
-        }
-        if let Some(window) = web_sys::window() {
-            // Refused only while the page is being left anyway.
-            let _ = window.location().set_hash(address);
-        }
     }
 
     /// Cuts the links that a drawn line crosses, as a partition where that parts the servers.

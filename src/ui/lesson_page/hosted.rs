@@ -3,14 +3,15 @@
 use super::{LessonPage, Mode, Msg};
 use crate::checks::Verdict;
 use crate::i18n::Text;
-use crate::session::{EventKind, PropertyView, Status};
+use crate::session::{EventKind, EventRow, PropertyView, Status};
 use crate::sim::{Micros, digest_hex};
 use crate::ui::act::Act;
 use crate::ui::chunks::Chunk;
+use crate::ui::climax::Climax;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::live::Live;
 use crate::ui::notices::notices;
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ use yew::prelude::*;
 const PLAYING_S: u64 = 12;
 /// How many of the latest notes are searched for what was printed.
 const NOTES_SEARCHED: usize = 300;
-const PRINTS_SHOWN: usize = 3;
+const PRINTS_SHOWN: usize = 4;
 
 /// A page that takes over what a lesson's page hears and shows. It is an object, so that lessons load none of its code.
 pub trait Hosting {
@@ -69,6 +70,8 @@ pub(in crate::ui) fn first_broken(properties: &[PropertyView]) -> Option<(Text, 
 
 struct Workshop {
     opening: Cell<Option<Opening>>,
+    /// The violation at which the run stood when it was opened, with its step.
+    ending: OnceCell<(u32, Climax)>,
     on_moment: Callback<Moment>,
     /// True for another seed.
     on_restart: Callback<bool>,
@@ -83,6 +86,7 @@ impl Host {
         let opening = Cell::new(Some(opening));
         Self(Rc::new(Workshop {
             opening,
+            ending: OnceCell::new(),
             on_moment,
             on_restart,
         }))
@@ -93,6 +97,11 @@ impl Hosting for Workshop {
     fn update(&self, page: &mut LessonPage, ctx: &Context<LessonPage>, msg: Msg) -> bool {
         let revision = page.shown.revision;
         if let Some(opening) = self.opening.take() {
+            page.refresh();
+            let step = page.shown.status.as_ref().map(|status| status.step);
+            if let Some(ending) = step.zip(page.shown.climax.clone()) {
+                self.ending.get_or_init(|| ending);
+            }
             page.open_hosted(ctx, opening);
         }
         match msg {
@@ -103,6 +112,10 @@ impl Hosting for Workshop {
             _ => {}
         }
         let has_changed = page.handle(ctx, msg);
+        if let Some((_, climax)) = self.ending.get() {
+            // The strip has no room for every node.
+            page.shown.actors = climax.guilty.clone();
+        }
         if page.shown.revision != revision {
             self.on_moment.emit(page.moment());
         }
@@ -126,7 +139,7 @@ impl Hosting for Workshop {
                     { page.stage() }
                 </section>
                 if page.panes.inside { { page.inspector(ctx, status) } } else { { page.strip(ctx, status) } }
-                { page.hosted_dock(status) }
+                { page.hosted_dock(status, self.ending.get()) }
                 { notices(strings, &page.news.notices, &links.dismiss) }
                 if page.panes.open.is_some() { { page.of_tools(ctx, |tools| tools.overlay, &links.close) } }
                 <Live key={page.lang().tag()} text={page.news.live.clone()} />
@@ -139,7 +152,6 @@ impl LessonPage {
     fn open_hosted(&mut self, ctx: &Context<Self>, opening: Opening) {
         (self.telling.mode, self.panes.inside) = (Mode::Free, false);
         self.panes.coach &= opening == Opening::Plays;
-        self.refresh();
         let Some(status) = self.shown.status.clone() else {
             return;
         };
@@ -185,12 +197,13 @@ impl LessonPage {
         };
         let (run, lang) = (run.borrow(), self.lang());
         let notes = run.events(None, NOTES_SEARCHED, None, &[EventKind::Note], lang);
-        let print = |words: String| {
-            Some(words.replacen(workshop::PRINTED, "", 1)).filter(|it| *it != words)
+        let print = |row: EventRow| {
+            let (node, text) = row.words.split_once(workshop::PRINTED)?;
+            Some(format!("{}  {node}{text}", row.at))
         };
         let mut prints: Vec<_> = notes
             .into_iter()
-            .filter_map(|row| print(row.words))
+            .filter_map(print)
             .take(PRINTS_SHOWN)
             .collect();
         prints.reverse();
@@ -201,15 +214,30 @@ impl LessonPage {
         }
     }
 
-    fn hosted_dock(&self, status: &Status) -> Html {
+    fn hosted_dock(&self, status: &Status, ending: Option<&(u32, Climax)>) -> Html {
         let (strings, act) = (self.prefs.strings(), &self.links.act);
-        let why = self.shown.climax.as_ref().map(|climax| climax.record);
+        let here = self
+            .shown
+            .climax
+            .as_ref()
+            .map(|climax| (status.step, climax.record));
+        let ahead = ending.filter(|_| self.shown.branches.len() == 1);
+        let why = here
+            .or(ahead.map(|(step, climax)| (*step, climax.record)))
+            .map(|(step, record)| {
+                let act = act.clone();
+                move |_: MouseEvent| {
+                    [Act::Seek(step), Act::Why(record)]
+                        .into_iter()
+                        .for_each(|it| act.emit(it))
+                }
+            });
         html! {
             <>
                 <div class="workshop__dock">{ self.dock(status) }</div>
                 <div class="workshop__acts">
-                    if let Some(record) = why {
-                        <button type="button" class="btn" data-role="why" onclick={act.reform(move |_| Act::Why(record))}>
+                    if let Some(onclick) = why {
+                        <button type="button" class="btn" data-role="why" {onclick}>
                             { strings.why }
                         </button>
                     }

@@ -1,18 +1,15 @@
-//! Initialising a lesson page: its settings, its run, and the queries that its panels can make on the run.
+//! Initialising a lesson page: its settings and its run.
 
 use super::{LessonPage, Links, Mode, Msg, Props, RunCell, Words};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, living_run, stories};
 use crate::scene::Chart;
 use crate::session::{LinkError, ParamError, Params, Session, TaskView, asked_rule};
-use crate::sim::Micros;
-use crate::ui::act::{Act, EventQuery, Window};
+use crate::ui::act::Act;
 use crate::ui::begin;
 use crate::ui::chunks;
 use crate::ui::course::Part;
 use crate::ui::moment;
-use crate::ui::panels::history::{FAULTS_MAX, OPERATIONS_MAX};
-use crate::ui::panels::inspector::{Queries, Telling};
 use crate::ui::panels::story_column::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::place;
 use crate::ui::route::{LessonRoute, asked_story};
@@ -305,74 +302,6 @@ pub fn is_set_up(run: &RunCell) -> bool {
 /// A run as the page keeps it.
 pub fn cell(run: Box<dyn Session>) -> RunCell {
     Rc::new(RefCell::new(run))
-}
-
-/// The queries that open tabs make on the run.
-pub fn queries(run: &RunCell, lang: Lang) -> Queries {
-    let [
-        views,
-        events,
-        space_time,
-        spans,
-        handler,
-        history,
-        link,
-        told,
-        built,
-    ] = [(); 9].map(|()| run.clone());
-    let has_spans = run.borrow().has_spans();
-    Queries {
-        views: Callback::from(move |()| views.borrow().views(lang)),
-        events: Callback::from(move |query: EventQuery| {
-            let EventQuery {
-                before,
-                count,
-                node,
-                kinds,
-            } = query;
-            events.borrow().events(before, count, node, &kinds, lang)
-        }),
-        space_time: Callback::from(move |window: Window| {
-            let Window {
-                from,
-                until,
-                count_max,
-                branch,
-            } = window;
-            let run = space_time.borrow();
-            match branch {
-                Some(id) => run.branch_space_time(id, from, until, count_max),
-                None => run.space_time(from, until, count_max),
-            }
-        }),
-        spans: has_spans.then(|| {
-            Callback::from(move |window: Window| {
-                let Window {
-                    from,
-                    until,
-                    count_max,
-                    ..
-                } = window;
-                spans.borrow().spans(from, until, count_max, lang)
-            })
-        }),
-        handler: Callback::from(move |()| handler.borrow().handler(lang)),
-        lines: Callback::from(move |()| {
-            let run = built.borrow();
-            let lines = run.params().built(run.param_specs());
-            let lines = lines.map_or(&[][..], |built| built.rule.lines);
-            lines.iter().map(|line| line.variant_name()).collect()
-        }),
-        link: Callback::from(move |()| link.borrow().link().ok()),
-        tell: Callback::from(move |tell: Telling| tell(&**told.borrow(), lang)),
-        history: Callback::from(move |()| {
-            let run = history.borrow();
-            let operations = run.history(OPERATIONS_MAX, lang);
-            let since = operations.first().map_or(Micros::ZERO, |o| o.invoked.at);
-            let faults = run.faults(since, FAULTS_MAX, lang);
-            (operations, faults)
-        }),
-    }
 }
 
 /// The query for the chart below the stage, if the run has one.

@@ -15,7 +15,6 @@ use crate::ui::later::Later;
 use crate::ui::live::Live;
 use crate::ui::menus::Tool;
 use crate::ui::notices::notices;
-use crate::ui::panels::inspector::Props as Inspected;
 use crate::ui::panels::setup::Specs;
 use crate::ui::panels::story::Showing;
 use crate::ui::panels::story_column::{STORY_TAB, StoryColumn};
@@ -281,28 +280,11 @@ impl LessonPage {
     }
 
     pub(super) fn inspector(&self, ctx: &Context<Self>, status: &Status) -> Html {
-        let (Some(queries), Some(run), true) =
-            (self.links.queries.clone(), &self.run, self.panes.inside)
-        else {
+        if !self.panes.inside {
             return Html::default();
-        };
-        let (shown, lesson) = (&self.shown, run.borrow().about().id);
-        let content = match chunks::panels() {
-            Some(panels) => (panels.inspector)(Inspected {
-                lesson,
-                run: self.source.begun,
-                revision: shown.revision,
-                step: status.step,
-                now: status.now,
-                measured: self.panes.measured,
-                nodes: shown.named.clone(),
-                down: shown.facts.down.clone(),
-                properties: shown.properties.clone(),
-                branches: shown.branches.clone(),
-                why: self.panes.why.clone(),
-                queries,
-                on: self.links.act.clone(),
-            }),
+        }
+        let content = match chunks::inside() {
+            Some(inside) => (inside.inspector)(self, status).unwrap_or_default(),
             None => panels_coming(ctx),
         };
         html! {

@@ -1,26 +1,26 @@
 //! What a student reads: the task, the functions, what is checked, and the hints.
 
 use super::with_code;
-use crate::i18n::{Lang, Text};
+use crate::i18n::{Lang, Text, say};
 use crate::lessons;
 use crate::ui::panels::tabs::{Tab, Tabs};
 use crate::ui::route::LessonRoute;
 use std::rc::Rc;
-use workshop::Assignment;
+use workshop::{Assignment, Cost};
 use yew::prelude::*;
 
 #[rustfmt::skip]
 static FUNCTIONS: [(&str, Text); 14] = [
+    ("reply(req, value)", Text::new("Answers a client. The value is optional.", "回答客户端。值可以省略。")),
+    ("send(to, \"type\", x=1)", Text::new("It may be lost, late or doubled. It travels as JSON: no sets, and keys become texts.", "消息可能丢失、迟到或重复。它以 JSON 传输：不能含集合，键会变成字符串。")),
+    ("set_timer(\"name\", ms)", Text::new("Fires once, and replaces a timer of that name. `cancel_timer(\"name\")` stops it.", "只触发一次，会取代同名的定时器。`cancel_timer(\"name\")` 可取消它。")),
+    ("disk.x, node.x", Text::new("`disk` survives a crash. `node`, global variables and timers do not.", "`disk` 在崩溃后仍然保留；`node`、全局变量和定时器都会丢失。")),
+    ("me, nodes, peers", Text::new("At S1 of three servers: `1`, `(1, 2, 3)` and `(2, 3)`.", "在三台服务器中的 S1 上，分别是 `1`、`(1, 2, 3)` 和 `(2, 3)`。")),
     ("def on_first_start()", Text::new("Runs once, on an empty disk.", "磁盘为空时运行一次。")),
     ("def on_start()", Text::new("Runs at the start, and after every crash.", "启动时和每次崩溃之后运行。")),
     ("def on_request(req)", Text::new("A client asks. `req` is a dict, which may be kept or sent on.", "客户端发来请求。`req` 是字典，可以保存或转发。")),
-    ("def on_message(src, msg)", Text::new("Server `src` has sent `msg[\"type\"]` and its fields.", "服务器 `src` 发来了 `msg[\"type\"]` 及各字段。")),
+    ("def on_message(src, msg)", Text::new("Server `src` has sent `msg[\"type\"]`, with fields such as `msg[\"x\"]`.", "服务器 `src` 发来了 `msg[\"type\"]`，以及 `msg[\"x\"]` 等字段。")),
     ("def on_timer(name)", Text::new("A timer has run out.", "定时器到期。")),
-    ("node.x, disk.x", Text::new("A crash empties `node`, and stops all timers. `disk` survives it.", "崩溃会清空 `node` 并停掉所有定时器，`disk` 不受影响。")),
-    ("me, nodes, peers", Text::new("The number of this server, of all, and of the others.", "本服务器的编号、所有服务器的编号、其他服务器的编号。")),
-    ("send(to, \"type\", x=1)", Text::new("It may be lost, late or doubled. It travels as JSON: no sets, and keys become texts.", "消息可能丢失、迟到或重复。它以 JSON 传输：不能含集合，键会变成字符串。")),
-    ("reply(req, value)", Text::new("Answers a client. The value is optional.", "回答客户端。值可以省略。")),
-    ("set_timer(name, ms)", Text::new("Fires once, and replaces a timer of that name. `cancel_timer(name)` stops it.", "只触发一次，会取代同名的定时器。`cancel_timer(name)` 可取消它。")),
     ("announce(\"type\", x=1)", Text::new("Tells the checks, where the task asks for it.", "在题目要求时，把情况告知检查。")),
     ("now(), randint(a, b)", Text::new("This server's clock in milliseconds; a random whole number.", "本服务器的时钟（毫秒）；随机整数。")),
     ("print(…)", Text::new("Appears below the editor while a run plays.", "播放时显示在编辑器下方。")),
@@ -77,10 +77,17 @@ fn task(props: &Props) -> Html {
             .filter(move |block| block.is_item == is_item)
             .map(|block| with_code(block.text))
     };
+    let limit = |cost: &Cost| {
+        let label = cost.label(props.assignment);
+        html! { <li>{ say!(props.lang, "{}: at most {}.", "{}：最多 {}。", label.get(props.lang), cost.limit) }</li> }
+    };
     html! {
         <>
             { for of(false).map(|text| html! { <p>{ text }</p> }) }
-            <ul>{ for of(true).map(|text| html! { <li>{ text }</li> }) }</ul>
+            <ul>
+                { for of(true).map(|text| html! { <li>{ text }</li> }) }
+                { for props.assignment.costs.iter().map(limit) }
+            </ul>
         </>
     }
 }

@@ -109,7 +109,7 @@ impl Crew {
         }
         let (on_done, on_error) = (self.on_done.clone(), self.on_done.clone());
         let on_word = move |word| {
-            if let Word::Workshop(bytes) = word {
+            if let Word::Bytes(bytes) = word {
                 on_done.emit((place, postcard::from_bytes(&bytes).ok()));
             }
         };

@@ -335,6 +335,9 @@ impl Desk {
                 scenario,
                 is_partial: false,
             });
+        } else if scenario.until > Micros::ZERO {
+            // No single run shows whether a cost is mended.
+            self.failure = None;
         }
         self.costs = report.costs.clone().into();
         self.status = Status::Checked(report);

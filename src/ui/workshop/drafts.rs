@@ -13,7 +13,7 @@ fn key(kind: &str, assignment: &str) -> String {
 }
 
 pub fn has_passed(assignment: &str) -> bool {
-    store::get(&key("passed", assignment)).is_some()
+    store::get(&key("passed", assignment)).is_some_and(|link| !link.is_empty())
 }
 
 /// Keeps the link of a program in which the check found no failure, to be handed in.

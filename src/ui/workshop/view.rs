@@ -102,7 +102,10 @@ impl Desk {
             return html! {
                 <div class="banner" data-role="foreign">
                     <p>
-                        { lang.pick("This program came with the link. Your own draft is unchanged.", "这个程序来自链接，你自己的草稿没有改动。") }
+                        { lang.pick(
+                            "This program came with the link. If you edit it, your own draft moves to the menu.",
+                            "这个程序来自链接。如果编辑它，你自己的草稿会移到菜单里。",
+                        ) }
                         if !link.is_same_language {
                             { lang.pick(" It was written for another version of this Python, so its run may differ.", "它是用另一个版本的 Python 写的，运行结果可能不同。") }
                         }

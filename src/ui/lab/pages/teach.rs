@@ -8,7 +8,7 @@ use super::words::{every_lesson, use_words};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
-use crate::ui::chunks::{self, Chunk, use_chunks};
+use crate::ui::chunks::{self, use_chunks};
 use crate::ui::course::{Course, TITLE_CHARS_MAX};
 use crate::ui::lesson_page::come_to;
 use crate::ui::map::page_link;
@@ -39,7 +39,7 @@ pub fn Teach(props: &Props) -> Html {
         .iter()
         .filter_map(|it| chunks::known_id(&it.lesson));
     let tasks = use_words(chosen.collect(), true, lang);
-    let coming = use_chunks(&[Chunk::Class]);
+    let coming = use_chunks(&[chunks::CLASS_CHUNK]);
     let set = {
         let syllabus = syllabus.setter();
         Callback::from(move |new: Syllabus| {

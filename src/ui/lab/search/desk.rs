@@ -263,7 +263,7 @@ impl Desk {
 
     fn take(&mut self, said: Said) {
         match said {
-            Said::Values(_) | Said::Graded(_) | Said::History(_) | Said::Class(_) => {}
+            Said::Values(_) | Said::Graded(_) | Said::History(_) => {}
             Said::Hunting(progress) => self.progress = Some(progress),
             Said::Hunted(report) => {
                 self.stop();
