@@ -209,6 +209,17 @@ class Editor {
   }
 }
 
+// Left to itself, Chromium keeps the colours of replaced text in style attributes, which the site's policy refuses.
+const replacing = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    const { state } = view;
+    const isSimple = state.selection.main.empty && !data?.includes('\n');
+    if (inputType !== 'insertText' || data === null || isSimple || state.readOnly) return false;
+    view.dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
 /**
  * Makes an editor that fills `parent`. Ctrl-Enter or Cmd-Enter submits the form around it.
  * @param {HTMLElement} parent
@@ -233,6 +244,6 @@ export function mount(parent, text, label, onChange) {
     if (transactions.some((it) => it.docChanged && !it.annotation(byPage))) onChange(state.doc.toString());
   });
   const python = [pythonLanguage, indentUnit.of('    '), indentOnInput(), bracketMatching(), syntaxHighlighting(COLOURS)];
-  const ofPage = [marked, lit, labelling.of(labelled(label)), locking.of([]), telling];
+  const ofPage = [marked, lit, labelling.of(labelled(label)), locking.of([]), telling, replacing];
   return new Editor(new EditorView({ parent, doc: text, extensions: [THEME, lineNumbers(), history(), keys, python, ofPage] }));
 }
