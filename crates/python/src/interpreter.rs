@@ -116,7 +116,8 @@ impl Python {
     pub fn start(runtime: &Rc<Runtime>) -> Option<Self> {
         let mut machine = runtime.fresh()?;
         let bridge = boot(&mut *machine).ok()?;
-        let zeros = vec![Rc::new([0; PAGE_BYTES]); MEMORY_BYTES / PAGE_BYTES];
+        let zero = Rc::new([0; PAGE_BYTES]);
+        let zeros = vec![zero; MEMORY_BYTES / PAGE_BYTES];
         let started = Self {
             runtime: Rc::clone(runtime),
             bridge,

@@ -74,6 +74,8 @@ def timer_name(name: str) -> str:
 
 
 def set_timer(name: str, ms: float) -> None:
+    if type(ms) is not int and type(ms) is not float:
+        raise TypeError("set_timer: its arguments are a name and a number of milliseconds")
     write("\0t", max(0, int(ms * 1000)), "\1", timer_name(name), sep="", end="", file=out)
 
 

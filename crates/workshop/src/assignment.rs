@@ -1,11 +1,11 @@
 //! The ten assignments. A link names one by its place here, so the order stays.
 
-use crate::climate::{Ending, Trial};
 use crate::cost::{Cost, Measure};
 use crate::listed::{LISTED, Listed};
 use crate::protocol::{Ask, Op};
 use crate::rules::{self, Rule};
 use crate::text::Sheet;
+use crate::trial::{Ending, Trial, climate};
 use engine::i18n::{Lang, Text};
 use engine::sim::Random;
 
@@ -100,6 +100,8 @@ impl Assignment {
                 Op::Read | Op::Id => 0,
                 Op::Add if is_down => -amount,
                 Op::Add => amount,
+                // The first proposal must not be one that a program can guess.
+                Op::Propose => (count % 3_000) as i16 * 10 + amount,
                 _ => (count % 30_000 + 1) as i16,
             },
         }
@@ -141,14 +143,15 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         servers: 1,
         ops: &[Op::Add],
         rules: &[&rules::ANSWERS, &rules::LINEARIZABLE],
-        costs: &[Cost::new(Measure::DiskBytes, 0, 150)],
+        // Room for long names and whole requests, but not for a table that grows.
+        costs: &[Cost::new(Measure::DiskBytes, 52, 200)],
         trial: Trial { calm_requests: 40, ..Trial::USUAL },
         ..usual!("exactly-once")
     },
     Assignment {
         ops: &[Op::Id],
         rules: &[&rules::ANSWERS_ALONE, &rules::UNIQUE],
-        costs: &[Cost::new(Measure::DiskWrites, 0, 20)],
+        costs: &[Cost::new(Measure::DiskWrites, 14, 30)],
         trial: Trial { requests: 30, calm_requests: 100, clocks_jump: true, ..Trial::USUAL },
         ..usual!("unique-ids")
     },
@@ -156,7 +159,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         servers: 5,
         ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
         rules: SPREADS,
-        costs: &[Cost::new(Measure::Messages, 0, 1000)],
+        // Every server may pass a value on to all, as textbooks do. Thrift is the next assignment.
+        costs: &[Cost::new(Measure::Messages, 120, 1_500)],
         trial: Trial { requests: 8, ending: Ending::Reads, ..Trial::USUAL },
         ..usual!("broadcast")
     },
@@ -164,7 +168,7 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         servers: 25,
         ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
         rules: SPREADS,
-        costs: &[Cost::new(Measure::Messages, 0, 10000), Cost::new(Measure::Bytes, 0, 1000000), Cost::new(Measure::SpreadMs, 0, 2000)],
+        costs: &[Cost::new(Measure::Messages, 778, 1_600), Cost::new(Measure::Bytes, 32_579, 70_000), Cost::new(Measure::SpreadMs, 550, 1_100)],
         trial: Trial { requests: 6, calm_requests: 80, ending: Ending::Reads, ..Trial::USUAL },
         ..usual!("cheap-broadcast")
     },
@@ -172,7 +176,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         ops: &[Op::Add, Op::Add, Op::Add, Op::Add, Op::Read],
         retry: Retry::Never,
         rules: &[&rules::ANSWERS_ALONE, &rules::CONVERGES],
-        costs: &[Cost::new(Measure::Bytes, 0, 1000000)],
+        // Room for gossip of all parts.
+        costs: &[Cost::new(Measure::Bytes, 2_234, 8_000)],
         trial: Trial { requests: 10, calm_requests: 60, ending: Ending::Reads, ..Trial::USUAL },
         ..usual!("counter")
     },
@@ -180,8 +185,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         servers: 5,
         clients: 1,
         rules: &[&rules::ONE_LEADER, &rules::LEADER_STAYS],
-        costs: &[Cost::new(Measure::LeaderlessMs, 0, 500)],
-        trial: Trial { faults_ms: 3_000, minority_fails: true, ending: Ending::Wait, ..Trial::USUAL },
+        costs: &[Cost::new(Measure::LeaderlessMs, 214, 500)],
+        trial: Trial { climates: climate::FOR_ELECTION, faults_ms: 3_000, minority_fails: true, ending: Ending::Wait, ..Trial::USUAL },
         ..usual!("election")
     },
     Assignment {
@@ -189,8 +194,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         ops: &[Op::Write, Op::Read, Op::Read, Op::Write, Op::Read],
         retry: Retry::Never,
         rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::LINEARIZABLE],
-        costs: &[Cost::new(Measure::RequestMs, 0, 1000)],
-        trial: Trial { requests: 30, clocks_jump: true, minority_fails: true, ..Trial::USUAL },
+        costs: &[Cost::new(Measure::RequestMs, 111, 250)],
+        trial: Trial { climates: climate::FOR_REGISTER, requests: 30, clocks_jump: true, minority_fails: true, ..Trial::USUAL },
         ..usual!("register")
     },
     Assignment {
@@ -198,7 +203,7 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         clients: 1,
         ops: &[Op::Commit],
         rules: &[&rules::ANSWERS, &rules::DECIDE_ALIKE, &rules::EVERY_YES, &rules::ALL_DECIDE],
-        costs: &[Cost::new(Measure::Messages, 0, 10000)],
+        costs: &[Cost::new(Measure::Messages, 202, 400)],
         trial: Trial { requests: 6, ending: Ending::LateRequest, ..Trial::USUAL },
         ..usual!("commit")
     },
@@ -207,8 +212,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         ops: &[Op::Propose],
         retry: Retry::Next,
         rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::AGREEMENT, &rules::PROPOSED],
-        costs: &[Cost::new(Measure::RequestMs, 0, 1000)],
-        trial: Trial { faults_ms: 1_000, requests: 6, calm_requests: 1, minority_fails: true, ..Trial::USUAL },
+        costs: &[Cost::new(Measure::RequestMs, 114, 250)],
+        trial: Trial { climates: climate::FOR_PAXOS, faults_ms: 1_000, requests: 6, calm_requests: 1, minority_fails: true, ..Trial::USUAL },
         ..usual!("paxos")
     },
     Assignment {
@@ -216,8 +221,8 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
         ops: &[Op::Add, Op::Read, Op::Add, Op::Add, Op::Read],
         retry: Retry::Leader,
         rules: &[&rules::ANSWERS_WITH_MAJORITY, &rules::ONE_LEADER, &rules::ONE_REQUEST, &rules::LINEARIZABLE],
-        costs: &[Cost::new(Measure::Messages, 0, 10000)],
-        trial: Trial { faults_ms: 3_000, requests: 20, minority_fails: true, ..Trial::USUAL },
+        costs: &[Cost::new(Measure::Messages, 122, 250)],
+        trial: Trial { climates: climate::FOR_RAFT, faults_ms: 3_000, requests: 20, minority_fails: true, ..Trial::USUAL },
         ..usual!("raft")
     },
 ];

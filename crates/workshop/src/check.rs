@@ -1,15 +1,15 @@
 //! The check of a program: one run without faults, its costs, and then harsh runs until one fails.
 
 use crate::assignment::Assignment;
-use crate::climate::{self, Plan};
 use crate::cost::Meter;
 use crate::program::Program;
-use crate::protocol::{Node, Workshop};
+use crate::protocol::Workshop;
 use crate::scenario::Scenario;
 use crate::stage::config;
-use core::cell::{Cell, RefCell};
+use crate::trial;
+use core::cell::Cell;
 use core::ops::Range;
-use engine::checks::{Kind, Watch, sometimes};
+use engine::checks::{Kind, Watch};
 use engine::explore::{Act, Limits, Outcome, Planned, run};
 use engine::i18n::{Lang, Text, say, text};
 use engine::internal::attempt::{Attempt, Broken, Origin};
@@ -23,9 +23,6 @@ use std::rc::Rc;
 pub const RUNS_DEFAULT: u64 = 500;
 /// The property that a cost above its limit violates.
 const COST: &str = "cost";
-/// A run whose clients still wait goes on in slices, for so long at most.
-const SLICE: Micros = Micros::from_ms(100);
-const OVERTIME: Micros = Micros::from_s(10);
 /// The most runs, and the most work, that shrinking takes.
 const SHRINK_RUNS: u32 = 400;
 const SHRINK_WORK: u64 = 25_000_000;
@@ -147,15 +144,17 @@ impl Checker {
             .unwrap_or(1);
         let (mut sums, mut first) = (vec![0; assignment.costs.len()], None);
         for seed in 0..runs.into() {
-            let meter = Rc::new(RefCell::new(Meter::default()));
-            let (world, outcome) =
-                self.follow(seed, &climate::calm(assignment, seed), Some(meter.clone()));
+            let ((mut world, mut watches), mut meter) = (self.start(seed), Meter::default());
+            let plan = trial::calm(assignment, seed);
+            let outcome = trial::follow(&mut world, &mut watches, plan, |world, records| {
+                meter.observe(world, records);
+            });
             if outcome.violated.is_some() {
                 let (costs, failure) = (Vec::new(), self.shrunk(seed, outcome));
                 return self.trusted(Calm { costs, failure });
             }
             for (sum, cost) in sums.iter_mut().zip(assignment.costs) {
-                *sum += meter.borrow().read(cost.measure, &world);
+                *sum += meter.read(cost.measure, &world);
             }
             first.get_or_insert_with(|| scenario(seed, &outcome.script, world.now()));
         }
@@ -184,14 +183,17 @@ impl Checker {
 
     /// Whether the harsh run of this seed violates a property.
     pub fn fails(&self, seed: u64) -> Result<bool, Unavailable> {
-        let (_, outcome) = self.follow(seed, &climate::harsh(self.0.assignment, seed), None);
-        self.trusted(outcome.violated.is_some())
+        Ok(self.violated(seed)?.is_some())
+    }
+
+    /// The id of that property.
+    pub fn violated(&self, seed: u64) -> Result<Option<&'static str>, Unavailable> {
+        self.trusted(self.harsh(seed).violated.map(|it| it.property))
     }
 
     /// That violation, shrunk.
     pub fn failure(&self, seed: u64) -> Result<Option<Failure>, Unavailable> {
-        let (_, outcome) = self.follow(seed, &climate::harsh(self.0.assignment, seed), None);
-        self.trusted(self.shrunk(seed, outcome))
+        self.trusted(self.shrunk(seed, self.harsh(seed)))
     }
 
     fn trusted<T>(&self, result: T) -> Result<T, Unavailable> {
@@ -212,32 +214,10 @@ impl Checker {
         (World::new(self.0.clone(), config(seed)), watches.collect())
     }
 
-    fn follow(
-        &self,
-        seed: u64,
-        plan: &Plan,
-        meter: Option<Rc<RefCell<Meter>>>,
-    ) -> (World<Workshop>, Outcome) {
+    fn harsh(&self, seed: u64) -> Outcome {
         let (mut world, mut watches) = self.start(seed);
-        watches.extend(meter.map(|meter| {
-            let observe = sometimes(move |world, records| {
-                meter.borrow_mut().observe(world, records);
-                None
-            });
-            Watch::sometimes(COST, Text::new("", ""), Text::new("", ""), observe)
-        }));
-        let mut until = plan.until;
-        let mut outcome = run(&mut world, &mut watches, &plan.acts, limits(until));
-        let is_waiting =
-            |node: Option<&Node>| matches!(node, Some(Node::Client(it)) if !it.is_idle());
-        while outcome.violated.is_none()
-            && until < plan.until + OVERTIME
-            && world.ids().any(|id| is_waiting(world.node(id)))
-        {
-            until += SLICE;
-            outcome.violated = run(&mut world, &mut watches, &[], limits(until)).violated;
-        }
-        (world, outcome)
+        let plan = trial::harsh(self.0.assignment, seed);
+        trial::follow(&mut world, &mut watches, plan, |_, _| ())
     }
 
     fn shrunk(&self, seed: u64, outcome: Outcome) -> Option<Failure> {
@@ -275,13 +255,6 @@ impl Checker {
     }
 }
 
-const fn limits(until: Micros) -> Limits {
-    Limits {
-        until,
-        steps_max: STEPS_MAX,
-    }
-}
-
 fn scenario(seed: u64, acts: &[Act], until: Micros) -> Scenario {
     Scenario {
         seed,
@@ -302,7 +275,8 @@ impl Origin for Start {
     /// All properties watch, since playing a failure stops at the first violation of any.
     fn attempt(&self, acts: &[Planned], until: Micros, only: Option<&str>) -> Attempt {
         let (mut world, mut watches) = self.checker.start(self.seed);
-        let outcome = run(&mut world, &mut watches, acts, limits(until));
+        let steps_max = STEPS_MAX;
+        let outcome = run(&mut world, &mut watches, acts, Limits { until, steps_max });
         self.work.set(self.work.get() + world.work());
         let violated = outcome
             .violated

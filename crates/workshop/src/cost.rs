@@ -8,8 +8,8 @@ use engine::sim::{Micros, NodeId, Record, What, World};
 
 /// How often the spreading of a value is looked at.
 const PROBE_EVERY: Micros = Micros::from_ms(25);
-/// Disks are read after so many steps at most, since each reading costs a copy of the node.
-const READINGS_MAX: u32 = 1_000;
+/// Reading disks takes so much work at most. After that, every step of a server counts as a write.
+const READING_WORK_MAX: u64 = 1_500_000;
 
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Measure {
@@ -103,7 +103,7 @@ pub(crate) struct Meter {
     bytes: u64,
     disks: Vec<String>,
     disk_writes: u64,
-    readings: u32,
+    reading_work: u64,
     /// The sum of the times of answers, less that of their requests.
     waited_us: i64,
     requests: i64,
@@ -164,11 +164,14 @@ impl Meter {
         else {
             return;
         };
-        self.readings += 1;
-        let disk = (self.readings <= READINGS_MAX)
-            .then(|| world.slots()[id.index()].disk.stored.disk_text());
-        self.disk_writes += u64::from(disk.as_ref() != Some(known));
-        *known = disk.unwrap_or_default();
+        if self.reading_work > READING_WORK_MAX {
+            self.disk_writes += 1;
+            return;
+        }
+        let reading = world.slots()[id.index()].disk.stored.reading();
+        self.reading_work += reading.work;
+        self.disk_writes += u64::from(reading.text != *known);
+        known.clone_from(&reading.text);
     }
 
     fn probe(&mut self, world: &World<Workshop>) {
@@ -203,7 +206,7 @@ impl Meter {
         match measure {
             Measure::Messages => self.messages,
             Measure::Bytes => self.bytes,
-            Measure::DiskBytes => world.slots()[0].disk.stored.disk_text().len() as u64,
+            Measure::DiskBytes => world.slots()[0].disk.stored.reading().text.len() as u64,
             Measure::DiskWrites => self.disk_writes,
             Measure::RequestMs => {
                 self.waited_us.max(0) as u64 / self.requests.max(1) as u64 / 1_000

@@ -7,6 +7,8 @@ use engine::sim::Micros;
 /// The most that one handler may put out.
 pub const BYTES_MAX: usize = 100_000;
 pub const COUNT_MAX: usize = 500;
+/// The properties keep every answer of a run.
+pub const REPLY_BYTES_MAX: usize = 4_000;
 /// The most characters in the type of a message, and in the name of a timer or a role.
 pub const NAME_CHARS_MAX: usize = 60;
 const PRINT_CHARS_MAX: usize = 300;
@@ -64,6 +66,7 @@ fn effect(letter: u8, rest: &str) -> Result<Effect<'_>, Error> {
             Effect::Send(to, name(second)?, json(third, "send", second)?)
         }
         b'r' => match (first.parse(), second.parse()) {
+            _ if third.len() > REPLY_BYTES_MAX => return Err(Error::LongReply),
             (Ok(client), Ok(number)) => Effect::Reply(client, number, json(third, "reply", "")?),
             _ => return Err(Error::NoRequest),
         },

@@ -1,6 +1,6 @@
 //! How a program fails by itself, and the words for it.
 
-use crate::effects::{BYTES_MAX, COUNT_MAX, NAME_CHARS_MAX, traceback};
+use crate::effects::{BYTES_MAX, COUNT_MAX, NAME_CHARS_MAX, REPLY_BYTES_MAX, traceback};
 use crate::json::cut;
 use crate::protocol::TIMERS_MAX;
 use engine::i18n::{Text, text};
@@ -19,6 +19,7 @@ pub enum Error {
     NotJson(String),
     NoRequest,
     LongName,
+    LongReply,
     TooMuch,
     TooManyTimers,
     Damaged,
@@ -40,7 +41,8 @@ impl Error {
             None => {
                 let is_frame = |it: &&str| it.starts_with("Traceback") || it.starts_with("  File ");
                 let words = traceback?.lines().find(|line| !is_frame(line));
-                Self::Raised(line, cut(words.unwrap_or_default(), 200))
+                let words = words.unwrap_or_default().trim_end_matches([':', ' ']);
+                Self::Raised(line, cut(words, 200))
             }
         })
     }
@@ -52,9 +54,10 @@ impl Error {
             Self::TooDeep(line) | Self::Unavailable(line) => line,
             _ => None,
         };
-        let code = line.and_then(|line| source.lines().nth((line as usize).checked_sub(1)?));
-        let Text { en, zh } = self.what(code.unwrap_or_default());
-        match line.filter(|_| code.is_some()) {
+        // An open bracket is noticed only behind the last line.
+        let lines: Vec<_> = source.lines().take(line.unwrap_or(0) as usize).collect();
+        let Text { en, zh } = self.what(&lines);
+        match Some(lines.len()).filter(|line| *line > 0) {
             Some(line) => Text::made(
                 format!("{node}, line {line}: {en}"),
                 format!("{node}，第 {line} 行：{zh}"),
@@ -63,9 +66,10 @@ impl Error {
         }
     }
 
-    fn what(&self, code: &str) -> Text {
+    /// `lines` end with the one that failed.
+    fn what(&self, lines: &[&str]) -> Text {
         match self {
-            Self::Raised(_, words) => match hint(words, code) {
+            Self::Raised(_, words) => match hint(words, lines) {
                 Some(Text { en, zh }) => {
                     Text::made(format!("{words}. {en}"), format!("{words}。{zh}"))
                 }
@@ -95,6 +99,10 @@ impl Error {
             Self::LongName => text!(
                 "A type or a timer's name has more than {NAME_CHARS_MAX} characters.",
                 "消息类型或定时器名称超过了 {NAME_CHARS_MAX} 个字符。"
+            ),
+            Self::LongReply => text!(
+                "reply(…) was given more than {REPLY_BYTES_MAX} bytes.",
+                "reply(…) 的回答超过了 {REPLY_BYTES_MAX} 字节。"
             ),
             Self::TooMuch => text!(
                 "One handler sent, printed or set more than {COUNT_MAX} things, or more than {0} KB.",
@@ -130,22 +138,29 @@ static TOO_DEEP: Text = Text::new(
 
 /// Each hint after the words of the exceptions that it is for.
 #[rustfmt::skip]
-static HINTS: [(&str, Text); 12] = [
-    ("IndentationError", Text::new("Indent the lines of a block alike, by four spaces.", "同一代码块的各行缩进要一致，每层四个空格。")),
-    ("'Disk' object has no attribute", Text::new("Give it a first value in on_first_start().", "请在 on_first_start() 里给它一个初始值。")),
-    ("'Node' object has no attribute", Text::new("A crash empties node. Give it a value in on_start().", "崩溃会清空 node。请在 on_start() 里给它赋值。")),
-    ("'dict' object has no attribute", Text::new("A message or a request is a dict: write msg[\"type\"].", "消息和请求都是字典，请写成 msg[\"type\"]。")),
-    ("KeyError", Text::new("The dict lacks this key. In a message, every key arrives as a str.", "字典里没有这个键。消息里的键在到达时都会变成字符串。")),
-    ("local variable referenced before", Text::new("Keep what outlasts a handler in node or disk.", "需要跨处理函数保留的数据，请放进 node 或 disk。")),
-    ("ImportError", Text::new("This Python lacks that. It has random, math, json, heapq and collections.", "这里的 Python 没有它。可用的有 random、math、json、heapq 和 collections。")),
-    (" cannot hold a ", Text::new("A disk holds numbers, texts, lists, tuples, sets and dicts.", "磁盘只能保存数字、字符串、列表、元组、集合和字典。")),
-    ("positional arguments but", Text::new("Count the arguments. A message's fields need names: send(to, \"ask\", term=1).", "请核对参数个数。消息的字段要写出名字：send(to, \"ask\", term=1)。")),
-    ("MemoryError", Text::new("A node has about 600 KB. Garbage is collected only between handlers.", "每个节点约有 600 KB 内存，而且只在两次处理之间回收。")),
-    ("OSError", Text::new("A node has no files. Use disk.", "节点没有文件，请使用 disk。")),
-    ("unsupported type for __hash__", Text::new("A list is no member of a set. A tuple in a message arrives as a list.", "列表不能放进集合。消息里的元组在到达时会变成列表。")),
+static HINTS: &[(&[&str], Text)] = &[
+    (&["IndentationError"], Text::new("Indent the lines of a block alike, by four spaces.", "同一代码块的各行缩进要一致，每层四个空格。")),
+    (&["'Disk' object doesn't", "'Disk' object isn't", "'Node' object doesn't", "'Node' object isn't"], Text::new("disk and node are not dicts: write disk.total.", "disk 和 node 不是字典，请写成 disk.total。")),
+    (&["'Disk' object has no attribute"], Text::new("Give it a first value in on_first_start().", "请在 on_first_start() 里给它一个初始值。")),
+    (&["'Node' object has no attribute"], Text::new("A crash empties node. Give it a value in on_start().", "崩溃会清空 node。请在 on_start() 里给它赋值。")),
+    (&["'dict' object has no attribute"], Text::new("A message or a request is a dict: write msg[\"type\"].", "消息和请求都是字典，请写成 msg[\"type\"]。")),
+    (&["KeyError"], Text::new("The dict lacks this key. In a message, every key arrives as a str.", "字典里没有这个键。消息里的键在到达时都会变成字符串。")),
+    (&["local variable referenced before"], Text::new("Keep what outlasts a handler in node or disk.", "需要跨处理函数保留的数据，请放进 node 或 disk。")),
+    (&["ImportError"], Text::new("This Python lacks that. It has random, math, json, heapq and collections.", "这里的 Python 没有它。可用的有 random、math、json、heapq 和 collections。")),
+    (&[" cannot hold a "], Text::new("A disk holds numbers, texts, lists, tuples, sets and dicts.", "磁盘只能保存数字、字符串、列表、元组、集合和字典。")),
+    (&["has no function on_", "TypeError: on_message()", "TypeError: on_request()", "TypeError: on_timer()", "TypeError: on_start()", "TypeError: on_first_start()"], Text::new("The handlers are on_first_start(), on_start(), on_message(src, msg), on_request(req) and on_timer(name).", "处理函数有 on_first_start()、on_start()、on_message(src, msg)、on_request(req) 和 on_timer(name)。")),
+    (&["name 'true'", "name 'false'", "name 'null'"], Text::new("Python writes True, False and None.", "Python 里要写成 True、False 和 None。")),
+    (&["'NoneType'"], Text::new("A value here is None. Test for that first.", "这里有一个值是 None，请先判断。")),
+    (&["'list', 'tuple'", "'tuple', 'list'"], Text::new("A tuple in a message arrives as a list. Use lists on both sides.", "消息里的元组在到达时会变成列表。请在两边都使用列表。")),
+    (&["long int to machine word"], Text::new("This call takes only numbers below 2**31.", "这个调用只接受小于 2**31 的数。")),
+    (&["TypeError: send() takes"], Text::new("Count the arguments. A message's fields need names: send(to, \"ask\", term=1).", "请核对参数个数。消息的字段要写出名字：send(to, \"ask\", term=1)。")),
+    (&["MemoryError"], Text::new("A node has about 600 KB. Garbage is collected only between handlers.", "每个节点约有 600 KB 内存，而且只在两次处理之间回收。")),
+    (&["OSError"], Text::new("A node has no files. Use disk.", "节点没有文件，请使用 disk。")),
+    (&["unsupported type for __hash__"], Text::new("A list is no member of a set. A tuple in a message arrives as a list.", "列表不能放进集合。消息里的元组在到达时会变成列表。")),
 ];
 
-fn hint(words: &str, code: &str) -> Option<Text> {
+fn hint(words: &str, lines: &[&str]) -> Option<Text> {
+    let (code, before) = lines.split_last().unwrap_or((&"", &[]));
     if code.contains([
         '：', '（', '）', '，', '；', '“', '”', '‘', '’', '【', '】', '\u{3000}',
     ]) && (words.starts_with("SyntaxError") || words.starts_with("NameError"))
@@ -156,15 +171,28 @@ fn hint(words: &str, code: &str) -> Option<Text> {
         ));
     }
     if words.starts_with("SyntaxError") {
-        return Some(syntax_hint(
-            code.split('#').next().unwrap_or_default().trim(),
-        ));
+        let before = before.iter().rfind(|line| !bare(line).is_empty());
+        let indent = |line: &str| line.len() - line.trim_start().len();
+        return Some(match before {
+            Some(head) if bare(head).ends_with(':') && indent(code) <= indent(head) => Text::new(
+                "After a colon, the next line must be indented.",
+                "冒号后面的下一行必须缩进。",
+            ),
+            _ => syntax_hint(bare(code)),
+        });
     }
     if words.contains("recursion depth") || words.contains("pystack exhausted") {
         return Some(TOO_DEEP.clone());
     }
-    let found = HINTS.iter().find(|(of, _)| words.contains(of));
+    let found = HINTS
+        .iter()
+        .find(|(of, _)| of.iter().any(|it| words.contains(it)));
     found.map(|(_, hint)| hint.clone())
+}
+
+/// A line without its comment.
+fn bare(line: &str) -> &str {
+    line.split('#').next().unwrap_or_default().trim()
 }
 
 fn syntax_hint(code: &str) -> Text {

@@ -6,7 +6,6 @@
 
 mod assignment;
 mod check;
-mod climate;
 mod cost;
 mod effects;
 mod error;
@@ -19,6 +18,7 @@ mod rules;
 mod scenario;
 mod stage;
 mod text;
+mod trial;
 
 pub use assignment::{ASSIGNMENTS, Assignment};
 pub use check::{Calm, Checker, Failure, RUNS_DEFAULT, Report, Unavailable, check};

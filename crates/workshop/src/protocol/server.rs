@@ -14,6 +14,8 @@ use std::rc::Rc;
 const HANDLER_FUEL: u32 = 2_000_000;
 /// For `show()`, which the page calls for every node that has changed.
 const LOOK_FUEL: u32 = 500_000;
+/// For a read that only measures, of which a run has hundreds.
+const PROBE_FUEL: u32 = 200_000;
 pub const TIMERS_MAX: usize = 200;
 
 /// Prices in the engine's units of work. Together they bound a run's time, its steps and its trace.
@@ -21,7 +23,7 @@ const FUEL_A_UNIT: u32 = 32;
 const BYTES_A_UNIT: usize = 16;
 const CALL_WORK: u64 = 20;
 const EFFECT_WORK: u64 = 20;
-const BOOT_WORK: u64 = 500;
+const COPY_WORK: u64 = 500;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Server {
@@ -44,11 +46,19 @@ pub struct Look {
     pub error: Option<Error>,
 }
 
+/// A server's `disk` as Python, and the work of getting it.
+#[derive(Default)]
+pub struct Reading {
+    pub text: String,
+    pub work: u64,
+}
+
 /// A server's interpreter. Two are equal if their `disk` is.
 #[derive(Clone, Default)]
 pub struct Stored {
     python: Option<Python>,
     look: OnceCell<Rc<Look>>,
+    reading: OnceCell<Rc<Reading>>,
 }
 
 impl Stored {
@@ -57,15 +67,21 @@ impl Stored {
         Some(self.python.clone()?.call(call, fuel))
     }
 
-    /// Its `disk`, as Python.
-    pub fn disk_text(&self) -> String {
-        let done = self.ask(Call::new(Op::Disk, ""), HANDLER_FUEL);
-        done.map(|done| done.text).unwrap_or_default()
+    /// Its `disk`, which is read once after each handler.
+    pub fn reading(&self) -> &Reading {
+        self.reading.get_or_init(|| {
+            let done = self.ask(Call::new(Op::Disk, ""), HANDLER_FUEL);
+            let reading = done.map(|done| Reading {
+                work: COPY_WORK + work(&done),
+                text: done.text,
+            });
+            Rc::new(reading.unwrap_or_default())
+        })
     }
 
     /// What it would answer a request with at once.
     pub fn answer(&self, ask: Ask) -> Option<String> {
-        let done = self.ask(Call::new(Op::Request, &request(1, 0, ask)), HANDLER_FUEL)?;
+        let done = self.ask(Call::new(Op::Request, &request(1, 0, ask)), PROBE_FUEL)?;
         let mut effects = effects::read(&done.text).ok()?.into_iter();
         effects.find_map(|effect| match effect {
             Effect::Reply(.., value) => Some(value.to_owned()),
@@ -105,7 +121,7 @@ impl Look {
 
 impl PartialEq for Stored {
     fn eq(&self, other: &Self) -> bool {
-        self.disk_text() == other.disk_text()
+        self.reading().text == other.reading().text
     }
 }
 
@@ -113,7 +129,7 @@ impl Eq for Stored {}
 
 impl Hash for Stored {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.disk_text().hash(hasher);
+        self.reading().text.hash(hasher);
     }
 }
 
@@ -130,6 +146,10 @@ fn request(client: u16, number: u32, ask: Ask) -> String {
     format!("{{\"type\":\"{kind}\",\"client\":{client},\"number\":{number}{value}}}")
 }
 
+fn work(done: &Done) -> u64 {
+    CALL_WORK + u64::from(done.fuel / FUEL_A_UNIT) + (done.text.len() / BYTES_A_UNIT) as u64
+}
+
 fn call(python: &mut Python, mut call: Call<'_>, cx: &mut Cx<Workshop>) -> Done {
     call.seed = cx.random().below(1 << 30) as i32;
     call.now_ms = cx
@@ -137,9 +157,7 @@ fn call(python: &mut Python, mut call: Call<'_>, cx: &mut Cx<Workshop>) -> Done 
         .div_euclid(1_000)
         .clamp(i32::MIN.into(), i32::MAX.into()) as i32;
     let done = python.call(call, HANDLER_FUEL);
-    cx.spend(
-        CALL_WORK + u64::from(done.fuel / FUEL_A_UNIT) + (done.text.len() / BYTES_A_UNIT) as u64,
-    );
+    cx.spend(work(&done));
     done
 }
 
@@ -156,7 +174,7 @@ fn salvage(mut crashed: Python, cx: &mut Cx<Workshop>) -> Result<String, Error> 
 impl Server {
     pub fn boot(workshop: &Workshop, disk: &mut Disk, cx: &mut Cx<Workshop>) -> Self {
         let mut server = Self::default();
-        cx.spend(BOOT_WORK);
+        cx.spend(COPY_WORK);
         let crashed = core::mem::take(&mut disk.stored).python;
         let saved = crashed.map_or(Ok(String::new()), |crashed| salvage(crashed, cx));
         match (&*workshop.program.compiled, saved) {
@@ -225,6 +243,7 @@ impl Server {
             return;
         };
         disk.stored.look.take();
+        disk.stored.reading.take();
         let done = call(python, event, cx);
         let effects = Error::of(&done).map_or_else(|| effects::read(&done.text), Err);
         if effects.is_err() {

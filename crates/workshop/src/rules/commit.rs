@@ -116,8 +116,8 @@ pub static EVERY_YES: Rule = Rule {
                 && participants.all(|id| vote(id) != Some(NO))
             {
                 return Err(text!(
-                    "Transaction {txn} is aborted for {name}, although nothing failed and nobody said no.",
-                    "事务 {txn} 在 {name} 看来已中止，但既没有故障，也没有人拒绝。"
+                    "Transaction {txn} is aborted for {name}, although nothing failed and no participant said no.",
+                    "事务 {txn} 在 {name} 看来已中止，但既没有故障，也没有参与者拒绝。"
                 ));
             }
         }

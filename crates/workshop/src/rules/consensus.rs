@@ -1,6 +1,6 @@
 //! Leaders, logs and agreement on one value.
 
-use super::{Memory, Rule, Step};
+use super::{Kept, Memory, Rule, Step};
 use crate::json;
 use crate::protocol::{LEADER, Message, Node, Op};
 use engine::i18n::{Text, text};
@@ -35,8 +35,8 @@ pub static LEADER_STAYS: Rule = Rule {
     id: "leader-stays",
     name: Text::new("A leader who stays", "领导者稳定下来"),
     claim: Text::new(
-        "After 3 s on a sound network there is a leader, who stays. That holds while a minority is down, too.",
-        "网络正常 3 秒后，有一个领导者且不再更换。少数服务器宕机时也是如此。",
+        "After 3 s on a sound network there is one leader, who stays. That holds while a minority is down, too.",
+        "网络正常 3 秒后，只有一个领导者且不再更换。少数服务器宕机时也是如此。",
     ),
     judge: leader_stays,
 };
@@ -62,14 +62,29 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
             ));
         }
     }
-    let leads = |node: NodeId| matches!(step.world.node(node), Some(Node::Server(it)) if it.role.is_empty() || it.role == LEADER);
-    match leaders.last_key_value() {
-        Some((_, last)) if last.text.is_empty() && leads(last.node) => Ok(()),
-        _ if is_due => Err(Text::new(
+    if !is_due {
+        return Ok(());
+    }
+    let role = |node| match step.world.node(node) {
+        Some(Node::Server(server)) => Some(&*server.role),
+        _ => None,
+    };
+    let leads = |it: &&Kept| it.text.is_empty() && matches!(role(it.node), Some("" | LEADER));
+    let Some(leader) = leaders.values().next_back().filter(leads) else {
+        return Err(Text::new(
             "The network has been sound for 3 s, and there is no leader.",
             "网络已正常 3 秒，仍然没有领导者。",
+        ));
+    };
+    let is_rival = |id: &NodeId| *id != leader.node && role(*id) == Some(LEADER);
+    match step.world.ids().find(is_rival) {
+        Some(rival) => Err(text!(
+            "The network has been sound for 3 s. {0} leads, but {1} still takes itself for the leader.",
+            "网络已正常 3 秒。领导者是 {0}，但 {1} 仍以为自己是领导者。",
+            step.name(leader.node),
+            step.name(rival)
         )),
-        _ => Ok(()),
+        None => Ok(()),
     }
 }
 
@@ -84,8 +99,7 @@ pub static ONE_REQUEST: Rule = Rule {
 };
 
 fn one_request(log: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
-    let applied: Vec<_> = step.announced("applied").collect();
-    for (node, fields) in applied {
+    for (node, fields) in step.announced("applied") {
         let index = step.whole(node, fields, "applied", "index")?;
         let request = json::field(fields, "request").unwrap_or("null");
         let request = match (
@@ -93,7 +107,14 @@ fn one_request(log: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
             json::field(request, "number"),
         ) {
             (Some(client), Some(number)) => json::cut(&format!("C{client} #{number}"), 30),
-            _ => "None".to_owned(),
+            _ if request == "null" => "None".to_owned(),
+            _ => {
+                return Err(text!(
+                    "{0} announced “applied” with a request= that is neither a client's request nor None.",
+                    "{0} 宣布“applied”时，request= 既不是客户端的请求，也不是 None。",
+                    step.name(node)
+                ));
+            }
         };
         let first = log
             .entry((index, 0))
@@ -108,14 +129,18 @@ fn one_request(log: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
             ));
         }
     }
-    match step.ended {
-        Some(ended) if ended.ask.op == Op::Add && log.is_empty() => Err(text!(
-            "{0} got an answer to “{1}”, but no server has announced “applied”.",
-            "{0} 的请求“{1}”得到了回答，但没有服务器宣布过“applied”。",
-            step.name(ended.client),
-            ended.ask
+    let Some((add, _)) = step.answered(Op::Add) else {
+        return Ok(());
+    };
+    let request = format!("{} #{}", step.name(add.client), add.number);
+    match log.values().any(|kept| kept.text == request) {
+        true => Ok(()),
+        false => Err(text!(
+            "{0} got an answer to “{1}”, but no server has announced “applied” for that request.",
+            "{0} 的请求“{1}”得到了回答，但没有服务器为它宣布过“applied”。",
+            step.name(add.client),
+            add.ask
         )),
-        _ => Ok(()),
     }
 }
 

@@ -13,9 +13,9 @@ pub use consensus::{AGREEMENT, LEADER_STAYS, ONE_LEADER, ONE_REQUEST, PROPOSED};
 pub use data::{CONVERGES, FALLS_SILENT, LINEARIZABLE, NOT_INVENTED, REACHES_ALL, UNIQUE};
 pub use progress::{ANSWERS, ANSWERS_ALONE, ANSWERS_WITH_MAJORITY, RUNS};
 
-use crate::climate::LATENCY;
 use crate::json;
 use crate::protocol::{Ask, Message, Note, Op, Workshop};
+use crate::trial::LATENCY;
 use engine::checks::{Monitor, Signal, Watch};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, What, World, Writes};
@@ -24,6 +24,9 @@ use std::rc::Rc;
 
 /// The time that a program has to make progress once faults have ended.
 pub const SETTLE: Micros = Micros::from_s(3);
+
+/// A rule forgets the lowest numbers beyond so many, since every copy of a run holds what it remembers.
+const MEMORY_MAX: usize = 2_000;
 
 /// A property.
 #[derive(Debug)]
@@ -49,11 +52,12 @@ struct Kept {
 #[derive(Clone, Hash)]
 struct Exchange {
     client: NodeId,
+    number: u64,
     ask: Ask,
     /// Each moment as a time, and as the number of its record.
     asked: (Micros, u32),
     ended: Option<(Micros, u32)>,
-    answer: Option<String>,
+    answer: Option<Rc<str>>,
 }
 
 /// What a rule sees after a step.
@@ -200,8 +204,9 @@ impl Monitor<Workshop> for Judge {
                 What::Input { .. } | What::Spoiled { .. } => {
                     self.calm_since = is_calm(world).then_some(record.at + Micros(1));
                 }
-                What::Invoked { node, request, .. } => self.history.push(Exchange {
+                What::Invoked { node, op, request } => self.history.push(Exchange {
                     client: *node,
+                    number: *op,
                     ask: *request,
                     asked: moment,
                     ended: None,
@@ -210,11 +215,15 @@ impl Monitor<Workshop> for Judge {
                 What::Replied { node, reply, .. } => {
                     ended = self.history.iter().rposition(|it| it.client == *node);
                     if let Some(exchange) = ended.map(|place| &mut self.history[place]) {
-                        (exchange.ended, exchange.answer) = (Some(moment), reply.clone());
+                        (exchange.ended, exchange.answer) =
+                            (Some(moment), reply.as_deref().map(Rc::from));
                     }
                 }
                 _ => {}
             }
+        }
+        while self.memory.len() > MEMORY_MAX {
+            self.memory.pop_first();
         }
         let step = Step {
             world,

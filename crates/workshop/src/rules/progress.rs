@@ -1,14 +1,15 @@
 //! That a program runs, and that it answers.
 
 use super::{Memory, Rule, SETTLE, Step};
-use crate::climate::DELAY_MAX_MS;
 use crate::protocol::{Message, Node, Note, PATIENCE};
+use crate::trial::DELAY_MAX_MS;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Power, What};
 
-/// The work that a run may take at once, and for each second of its time. The reference solutions take a fifth.
+/// The work that a run may take at once, and for each second of its time. The solutions in the tests take about
+/// a tenth, and a third in their worst runs.
 const WORK_AT_ONCE: u64 = 1_000_000;
-const WORK_A_SECOND: u64 = 50_000;
+const WORK_A_SECOND: u64 = 150_000;
 const ALONE_WITHIN: Micros = Micros::from_ms(300);
 
 pub static RUNS: Rule = Rule {

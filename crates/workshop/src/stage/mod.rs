@@ -4,13 +4,14 @@ mod view;
 mod words;
 
 use crate::assignment::{ASSIGNMENTS, Assignment};
-use crate::climate::LATENCY;
 use crate::program::Program;
 use crate::protocol::{Ask, Workshop};
+use crate::trial::LATENCY;
 use engine::checks::Watch;
 use engine::i18n::Text;
 use engine::sim::{
     DiskFault, Input, InputError, LinkSettings, NodeFault, NodeId, Random, World, WorldConfig,
+    Writes,
 };
 use kit::param;
 use kit::session::{
@@ -115,7 +116,9 @@ impl Claims for Bench {
     }
     /// A disk that is set to tear is copied and read at every step of its node.
     fn step_work(world: &World<Workshop>) -> u64 {
-        u64::from(world.is_a_write_at_risk()) * 20_000
+        let slots = world.slots().iter();
+        let at_risk = slots.filter(|slot| matches!(slot.writes, Writes::TearsNext(_)));
+        at_risk.map(|slot| slot.disk.stored.reading().work).sum()
     }
 }
 

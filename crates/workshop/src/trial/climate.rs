@@ -1,0 +1,174 @@
+//! The harsh networks of a check.
+//!
+//! The plans of the lessons are too kind to grade with: most wrong programs need several faults within a few messages.
+
+use super::DELAY_MAX_MS;
+use super::hunter::Aim;
+use Blow::*;
+
+/// A fault at a random moment.
+#[derive(Copy, Clone, Debug)]
+pub enum Blow {
+    Crash,
+    CrashLeader,
+    Pause,
+    /// One server is cut off from the other servers.
+    Isolate,
+    Split,
+    /// The servers are split in halves, and one of them reaches both.
+    Bridge,
+    /// No client reaches one server, so it only answers the others.
+    Hide,
+    /// One direction of one link, which may be a client's.
+    Cut,
+    /// One direction between two servers is slow.
+    Lag,
+}
+
+#[derive(Debug)]
+pub struct Climate {
+    /// The longest delay; zero for the usual ones.
+    pub delay_ms: u64,
+    pub loss_percent: u32,
+    pub duplication_percent: u32,
+    /// They strike one server at the start, when all servers still race for the first term or ballot.
+    pub opening: &'static [Blow],
+    pub blows: &'static [Blow],
+    /// The longest time between two blows, and the longest that one lasts.
+    pub gap_ms: u64,
+    pub lasting_ms: u64,
+    pub aim: Option<Aim>,
+}
+
+const MILD: Climate = Climate {
+    delay_ms: 0,
+    loss_percent: 0,
+    duplication_percent: 0,
+    opening: &[],
+    blows: &[],
+    gap_ms: 500,
+    lasting_ms: 900,
+    aim: None,
+};
+
+/// Short crashes, after which a node meets the messages of its former life.
+const FLICKER: Climate = Climate {
+    delay_ms: 120,
+    duplication_percent: 20,
+    blows: &[Crash],
+    gap_ms: 120,
+    lasting_ms: 20,
+    ..MILD
+};
+
+/// A fast network that keeps parting.
+const PARTING: Climate = Climate {
+    blows: &[Isolate, Isolate, Split, Cut, Pause, Crash],
+    ..MILD
+};
+
+const LOSSY: Climate = Climate {
+    delay_ms: 60,
+    loss_percent: 30,
+    duplication_percent: 20,
+    blows: &[Crash],
+    gap_ms: 600,
+    lasting_ms: 50,
+    ..MILD
+};
+
+/// Old messages and old copies.
+const STALE: Climate = Climate {
+    delay_ms: DELAY_MAX_MS,
+    duplication_percent: 60,
+    blows: &[Crash, Cut],
+    gap_ms: 900,
+    lasting_ms: 200,
+    ..MILD
+};
+
+/// Whoever leads is struck.
+const UNREST: Climate = Climate {
+    loss_percent: 20,
+    blows: &[CrashLeader, CrashLeader, Isolate, Cut],
+    gap_ms: 250,
+    lasting_ms: 400,
+    ..MILD
+};
+
+/// All at once.
+const STORM: Climate = Climate {
+    delay_ms: 200,
+    loss_percent: 10,
+    duplication_percent: 30,
+    blows: &[Crash, Crash, CrashLeader, Isolate, Cut],
+    gap_ms: 250,
+    lasting_ms: 150,
+    ..MILD
+};
+
+/// Rivals who cannot hear each other ask a server that forgets.
+const FORGETFUL: Climate = Climate {
+    duplication_percent: 20,
+    opening: &[Bridge, Hide],
+    blows: &[Bridge],
+    gap_ms: 1_500,
+    aim: Some(Aim::Answerer),
+    ..MILD
+};
+
+/// Some answers come after their question was asked again, while other links are fast.
+const LOPSIDED: Climate = Climate {
+    duplication_percent: 30,
+    opening: &[Bridge, Hide, Lag],
+    blows: &[Lag, Lag, Lag, Cut],
+    gap_ms: 300,
+    ..MILD
+};
+
+/// Both sides of a split go their own way, and hear much twice.
+const ECHOING: Climate = Climate {
+    delay_ms: 100,
+    duplication_percent: 70,
+    opening: &[Split],
+    blows: &[Split, CrashLeader],
+    ..MILD
+};
+
+/// Answers take about as long as a timeout, so they arrive in the next round.
+const SLUGGISH: Climate = Climate {
+    delay_ms: 250,
+    loss_percent: 10,
+    duplication_percent: 50,
+    ..MILD
+};
+
+/// What is sent to all reaches only some.
+const HALF_TOLD: Climate = Climate {
+    aim: Some(Aim::Spreader),
+    ..MILD
+};
+
+/// Leaders come and go, and leave logs that differ.
+const SUCCESSION: Climate = Climate {
+    aim: Some(Aim::Leader),
+    ..MILD
+};
+
+/// The seeds take the climates of a list in turn. One that is repeated finds a mistake that few others do.
+pub type Climates = &'static [Climate];
+
+pub const FOR_ANY: Climates = &[FLICKER, PARTING, LOSSY, STALE, UNREST, STORM];
+pub const FOR_ELECTION: Climates = &[
+    FORGETFUL, ECHOING, SLUGGISH, SLUGGISH, LOPSIDED, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM,
+];
+pub const FOR_REGISTER: Climates = &[
+    HALF_TOLD, LOPSIDED, FORGETFUL, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM,
+];
+pub const FOR_PAXOS: Climates = &[
+    FORGETFUL, LOPSIDED, LOPSIDED, LOPSIDED, LOPSIDED, HALF_TOLD, FLICKER, PARTING, LOSSY, STALE,
+    UNREST, STORM,
+];
+pub const FOR_RAFT: Climates = &[
+    SUCCESSION, FORGETFUL, LOPSIDED, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM,
+];

@@ -1,0 +1,123 @@
+//! Faults that strike just after a server has done something. Chance seldom finds those moments.
+//!
+//! They become ordinary acts at fixed times, so a run is shrunk, shared and played without the hunter.
+
+use crate::protocol::{LEADER, Note, Workshop};
+use engine::explore::Planned;
+use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What};
+
+/// The most acts of a hunter in a run. Shrinking has to try each.
+const ACTS_MAX: usize = 16;
+/// No message is faster, so a blow this short loses only what is on its way.
+const MOMENT: Micros = Micros::from_ms(2);
+
+/// Who is struck.
+#[derive(Copy, Clone, Debug)]
+pub enum Aim {
+    /// A server that has answered another crashes, and is back at once.
+    Answerer,
+    /// A server that has sent to several others loses most of those messages.
+    Spreader,
+    /// A leader is cut off until the next one is: when it has got a request, or when it has applied an entry.
+    Leader,
+}
+
+pub struct Hunter {
+    aim: Aim,
+    random: Random,
+    servers: u16,
+    /// When faults end.
+    until: Micros,
+    acts: usize,
+    /// The leader that is not struck yet, and whether a request is the cue.
+    prey: Option<(NodeId, bool)>,
+}
+
+impl Hunter {
+    pub fn new(aim: Aim, random: Random, servers: u16, until: Micros) -> Self {
+        Self {
+            aim,
+            random,
+            servers,
+            until,
+            acts: 0,
+            prey: None,
+        }
+    }
+
+    /// The faults that follow a step.
+    pub fn after(&mut self, records: &[Record<Workshop>]) -> Vec<Planned> {
+        let at = records[0].at + Micros(1);
+        if self.acts >= ACTS_MAX || at + MOMENT >= self.until {
+            return Vec::new();
+        }
+        let (inputs, undo_after) = match self.aim {
+            Aim::Answerer => (Vec::from_iter(self.crash_answerer(records)), Some(MOMENT)),
+            Aim::Spreader => (self.cut_spreader(records), Some(MOMENT)),
+            Aim::Leader => (Vec::from_iter(self.isolate_leader(records)), None),
+        };
+        self.acts += inputs.len();
+        let planned = |input| Planned {
+            at,
+            input,
+            undo_after,
+        };
+        inputs.into_iter().map(planned).collect()
+    }
+
+    /// The links between servers that a step has used.
+    fn links(&self, records: &[Record<Workshop>]) -> Vec<(NodeId, NodeId)> {
+        let mut links = Vec::new();
+        for record in records {
+            if let What::Sent { from, to, .. } = record.what
+                && from != to
+                && from.0.max(to.0) < self.servers
+            {
+                kit::add_once(&mut links, (from, to));
+            }
+        }
+        links
+    }
+
+    fn crash_answerer(&mut self, records: &[Record<Workshop>]) -> Option<Input> {
+        let What::Delivered { from, to, .. } = records[0].what else {
+            return None;
+        };
+        (self.links(records) == [(to, from)] && self.random.below(4) > 0)
+            .then(|| Input::node(to, NodeFault::Crash))
+    }
+
+    fn cut_spreader(&mut self, records: &[Record<Workshop>]) -> Vec<Input> {
+        let mut links = self.links(records);
+        // What follows an answer is a later phase, which changes more than the first.
+        let is_later =
+            matches!(records[0].what, What::Delivered { from, .. } if from.0 < self.servers);
+        if links.len() < 2 || self.random.below(if is_later { 3 } else { 20 }) > 0 {
+            return Vec::new();
+        }
+        links.retain(|_| self.random.below(8) > 0);
+        let cut = |(from, to)| Input::Cut(from, to);
+        links.into_iter().map(cut).collect()
+    }
+
+    fn isolate_leader(&mut self, records: &[Record<Workshop>]) -> Option<Input> {
+        let mut has_applied = false;
+        for (node, note) in kit::notes(records) {
+            match note {
+                Note::Announced(kind, _) if kind == LEADER => {
+                    self.prey = Some((node, self.random.below(5) < 3));
+                }
+                Note::Announced(..) => has_applied |= self.prey.is_some_and(|it| it.0 == node),
+                _ => {}
+            }
+        }
+        let (leader, at_request) = self.prey?;
+        let is_asked = matches!(records[0].what, What::Delivered { from, to, .. } if to == leader && from.0 >= self.servers);
+        if !(has_applied || at_request && is_asked) {
+            return None;
+        }
+        self.prey = None;
+        let others = (0..self.servers).map(NodeId).filter(|id| *id != leader);
+        Some(Input::Partition(vec![vec![leader], others.collect()]))
+    }
+}

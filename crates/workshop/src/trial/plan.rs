@@ -1,0 +1,245 @@
+//! The plan of a run: requests, and the faults of one climate.
+
+use super::climate::{Blow, Climate};
+use super::hunter::Hunter;
+use super::{DELAY_MAX_MS, Ending, LATENCY};
+use crate::assignment::Assignment;
+use crate::protocol::{Ask, Op};
+use crate::rules::SETTLE;
+use engine::explore::Planned;
+use engine::sim::{
+    Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Payload, Random, Target,
+};
+use std::collections::VecDeque;
+
+/// Apart from the streams of worlds.
+const STREAM: u64 = 1 << 49;
+const LAG: Latency = Latency::Uniform(Micros::from_ms(200), Micros::from_ms(DELAY_MAX_MS));
+
+#[derive(Default)]
+pub struct Plan {
+    /// In order of time.
+    pub(super) acts: VecDeque<Planned>,
+    /// The run goes on until then, and for as long as a client waits.
+    pub(super) until: Micros,
+    pub(super) hunter: Option<Hunter>,
+}
+
+impl Plan {
+    /// Adds an act after all that are no later.
+    pub(super) fn add(&mut self, act: Planned) {
+        let place = self.acts.partition_point(|it| it.at <= act.at);
+        self.acts.insert(place, act);
+    }
+}
+
+struct Draw {
+    assignment: &'static Assignment,
+    random: Random,
+    plan: Plan,
+    requests: u32,
+    /// The server that the opening blows strike. It is the last to get a proposal.
+    first: NodeId,
+}
+
+/// A run without faults. Its requests follow each other closely.
+pub fn calm(assignment: &'static Assignment, seed: u64) -> Plan {
+    let mut draw = Draw::new(assignment, seed);
+    let count = assignment.trial.calm_requests;
+    for place in 0..count {
+        let client = place as u16 % assignment.clients;
+        draw.request(10 + u64::from(place) * 25, client);
+    }
+    draw.end(u64::from(count) * 25)
+}
+
+/// A run under faults.
+pub fn harsh(assignment: &'static Assignment, seed: u64) -> Plan {
+    let (mut draw, trial) = (Draw::new(assignment, seed), assignment.trial);
+    let climate = &trial.climates[(seed % trial.climates.len() as u64) as usize];
+    draw.weather(climate);
+    draw.blows(climate);
+    if let Some(aim) = climate.aim {
+        let (random, until) = (Random::stream(seed, STREAM + 1), trial.faults_ms);
+        let hunter = Hunter::new(aim, random, assignment.servers, Micros::from_ms(until));
+        draw.plan.hunter = Some(hunter);
+        draw.put(until, Input::HealAll);
+    }
+    for _ in 0..if trial.clocks_jump { 6 } else { 0 } {
+        let (at_ms, server) = (draw.random.below(trial.faults_ms), draw.server());
+        let jump_ms = draw.random.below(1_000) as i64 - 600;
+        draw.put(at_ms, Input::node(server, NodeFault::Skew(jump_ms * 1_000)));
+    }
+    draw.requests();
+    if trial.minority_fails && draw.random.below(3) == 0 {
+        let first = draw.server().0;
+        for next in 0..(assignment.servers - 1) / 2 {
+            let server = NodeId((first + next) % assignment.servers);
+            draw.put(trial.faults_ms + 1, Input::node(server, NodeFault::Crash));
+        }
+    }
+    for client in (0..assignment.clients).filter(|_| trial.ending == Ending::Requests) {
+        draw.request(trial.faults_ms + 1 + DELAY_MAX_MS, client);
+    }
+    draw.end(trial.faults_ms + 1)
+}
+
+impl Draw {
+    fn new(assignment: &'static Assignment, seed: u64) -> Self {
+        let mut random = Random::stream(seed, STREAM);
+        Self {
+            assignment,
+            first: NodeId(random.below(assignment.servers.into()) as u16),
+            random,
+            plan: Plan::default(),
+            requests: 0,
+        }
+    }
+
+    fn put(&mut self, at_ms: u64, input: Input) {
+        self.plan.add(Planned::once(Micros::from_ms(at_ms), input));
+    }
+
+    /// Each client begins at once, and goes on at random.
+    fn requests(&mut self) {
+        let (trial, clients) = (self.assignment.trial, self.assignment.clients);
+        let mut at_ms = 0;
+        for place in 0..trial.requests {
+            let (client, gap_ms) = match place as u16 {
+                first if first < clients => (first, 40),
+                _ => (
+                    self.random.below(clients.into()) as u16,
+                    2 * trial.faults_ms / u64::from(trial.requests),
+                ),
+            };
+            at_ms = (at_ms + self.random.between(1, gap_ms)).min(trial.faults_ms);
+            self.request(at_ms, client);
+        }
+    }
+
+    fn request(&mut self, at_ms: u64, client: u16) {
+        if !self.assignment.ops.is_empty() {
+            let mut ask = self.assignment.ask(self.requests, &mut self.random);
+            // Rivals for one value must begin at different servers.
+            if ask.op == Op::Propose && self.requests < self.assignment.servers.into() {
+                ask.server = (self.first.0 + 1 + self.requests as u16) % self.assignment.servers;
+            }
+            self.requests += 1;
+            self.ask(at_ms, client, ask);
+        }
+    }
+
+    fn ask(&mut self, at_ms: u64, client: u16, ask: Ask) {
+        let client = NodeId(self.assignment.servers + client);
+        self.put(at_ms, Input::Request(client, Payload::of(&ask)));
+    }
+
+    fn server(&mut self) -> NodeId {
+        NodeId(self.random.below(self.assignment.servers.into()) as u16)
+    }
+
+    /// Another of the first `count` nodes.
+    fn other(&mut self, one: NodeId, count: u16) -> NodeId {
+        NodeId((one.0 + 1 + self.random.below(u64::from(count) - 1) as u16) % count)
+    }
+
+    /// Sets what all links do for the whole time of faults.
+    fn weather(&mut self, climate: &Climate) {
+        use LinkChange::{Duplication, Loss, Reordering};
+        let mut changes = Vec::new();
+        if climate.delay_ms > 0 {
+            let slow = Latency::Uniform(Micros::from_ms(5), Micros::from_ms(climate.delay_ms));
+            changes.push((LinkChange::Latency(slow), LinkChange::Latency(LATENCY)));
+            changes.push((Reordering(1_000_000), Reordering(0)));
+        }
+        changes.push((Loss(climate.loss_percent * 10_000), Loss(0)));
+        let twice = climate.duplication_percent * 10_000;
+        changes.push((Duplication(twice), Duplication(0)));
+        let until_ms = self.assignment.trial.faults_ms;
+        for (change, cure) in changes.into_iter().filter(|(change, cure)| change != cure) {
+            self.put(0, Input::Link(LinkTo::All, change));
+            self.put(until_ms, Input::Link(LinkTo::All, cure));
+        }
+    }
+
+    fn blows(&mut self, climate: &Climate) {
+        for blow in climate.opening {
+            self.strike(0, climate.lasting_ms, *blow, self.first);
+        }
+        let mut at_ms = self.random.between(1, climate.gap_ms);
+        while at_ms < self.assignment.trial.faults_ms && !climate.blows.is_empty() {
+            let lasting_ms = self.random.between(1, climate.lasting_ms);
+            let blow = climate.blows[self.random.below(climate.blows.len() as u64) as usize];
+            let one = self.server();
+            self.strike(at_ms, lasting_ms, blow, one);
+            at_ms += self.random.between(1, climate.gap_ms);
+        }
+    }
+
+    fn strike(&mut self, at_ms: u64, lasting_ms: u64, blow: Blow, one: NodeId) {
+        let lasting_ms = lasting_ms.min(self.assignment.trial.faults_ms - at_ms);
+        let input = self.fault(blow, one);
+        // The engine knows no undoing of a delay.
+        if let Input::Link(link, _) = input {
+            let cure = Input::Link(link, LinkChange::Latency(LATENCY));
+            self.put(at_ms + lasting_ms, cure);
+        }
+        self.plan.add(Planned {
+            at: Micros::from_ms(at_ms),
+            input,
+            undo_after: Some(Micros::from_ms(lasting_ms)),
+        });
+    }
+
+    fn fault(&mut self, blow: Blow, one: NodeId) -> Input {
+        let servers = self.assignment.servers;
+        let after = |count: u16| NodeId((one.0 + count) % servers);
+        let groups = |first: u16, second: u16| {
+            let groups = [first..second, second..servers];
+            Input::Partition(groups.map(|it| it.map(after).collect()).into())
+        };
+        match blow {
+            Blow::CrashLeader if self.assignment.has_leader() => {
+                Input::Node(Target::Role(0), NodeFault::Crash)
+            }
+            Blow::Crash | Blow::CrashLeader => Input::node(one, NodeFault::Crash),
+            Blow::Pause => Input::node(one, NodeFault::Pause),
+            Blow::Isolate if servers > 1 => groups(0, 1),
+            Blow::Split if servers > 1 => groups(0, servers / 2),
+            Blow::Bridge if servers > 2 => groups(1, servers.div_ceil(2)),
+            Blow::Hide => {
+                let clients = (servers..servers + self.assignment.clients).map(NodeId);
+                Input::Partition(vec![vec![one], clients.collect()])
+            }
+            Blow::Lag if servers > 1 => {
+                let link = LinkTo::OneWay(one, self.other(one, servers));
+                Input::Link(link, LinkChange::Latency(LAG))
+            }
+            _ => match self.other(one, servers + self.assignment.clients) {
+                other if self.random.below(2) == 0 => Input::Cut(one, other),
+                other => Input::Cut(other, one),
+            },
+        }
+    }
+
+    fn end(mut self, calm_ms: u64) -> Plan {
+        let (assignment, ending) = (self.assignment, self.assignment.trial.ending);
+        // Clients may still have requests to catch up with.
+        let settled_ms = calm_ms + SETTLE.as_ms() + 1_000;
+        match ending {
+            Ending::Reads => {
+                for server in 0..assignment.servers {
+                    let (op, value, client) = (Op::Read, 0, server % assignment.clients);
+                    self.ask(settled_ms, client, Ask { op, value, server });
+                }
+            }
+            Ending::LateRequest => self.request(settled_ms, 0),
+            Ending::Requests | Ending::Wait => {}
+        }
+        self.plan.until = match self.plan.acts.back() {
+            Some(last) if ending != Ending::Wait => last.at,
+            _ => Micros::from_ms(settled_ms),
+        };
+        self.plan
+    }
+}
