@@ -1,9 +1,13 @@
-use netsplit_workshop::{Assignment, Checker, Program};
+use engine::checks::Verdict;
+use engine::i18n::{Lang, Text};
+use engine::sim::{Input, Micros};
+use kit::session::Session;
+use netsplit_workshop::{Assignment, Checker, PRINTED, Program, Scenario};
 use python::{Module, Python};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-fn path(relative: &str) -> PathBuf {
+pub fn path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(relative)
 }
 
@@ -33,12 +37,54 @@ pub fn solution(id: &str, file: &str) -> String {
     std::fs::read_to_string(path(&format!("tests/solutions/{id}/{file}"))).unwrap()
 }
 
+pub fn is_set(variable: &str) -> bool {
+    std::env::var_os(variable).is_some()
+}
+
+/// A run with busy clients, up to a time or to its first violation. Times are in milliseconds.
+pub fn play(id: &str, source: &str, acts: &[(u64, Input)], until_ms: u64) -> Box<dyn Session> {
+    let mut scenario = Scenario::fresh(1);
+    let timed = |(ms, input): &(u64, Input)| (Micros::from_ms(*ms), input.clone());
+    scenario.acts = acts.iter().map(timed).collect();
+    scenario.until = Micros::from_ms(until_ms);
+    scenario.play(assignment(id), &program(source))
+}
+
+/// The first of the properties that is violated, and why.
+pub fn violation(run: &dyn Session) -> Option<(&'static str, Text)> {
+    let mut properties = run.properties().into_iter();
+    properties.find_map(|property| match property.verdict {
+        Verdict::Violated(_, why) => Some((property.id, why)),
+        _ => None,
+    })
+}
+
+/// What the nodes have printed, in order.
+pub fn printed(run: &dyn Session) -> Vec<String> {
+    let rows = run.events(None, 10_000, None, &[], Lang::En);
+    let texts = rows.iter().filter_map(|row| row.words.split_once(PRINTED));
+    texts.rev().map(|(_, text)| text.to_owned()).collect()
+}
+
+/// All that the page would show of this moment.
+pub fn look_at(run: &dyn Session) -> String {
+    let mut shown = String::new();
+    for lang in [Lang::En, Lang::Zh] {
+        let staging = run.staging(Micros::from_ms(100), None, lang);
+        let staging = (staging.scene, staging.plates, staging.capsules);
+        let events = run.events(None, 20, None, &[], lang);
+        let rest = (run.views(lang), run.handler(lang), run.history(20, lang));
+        shown += &format!("{staging:?}{events:?}{rest:?}");
+    }
+    shown
+}
+
 /// A typical mistake, as edits of the reference solution.
 pub struct Wrong {
     pub name: String,
     /// What it violates in that run.
     pub property: String,
-    /// The seed of a run that shows it; none for the run without faults.
+    /// The seed of a run that shows it; none for a cost.
     pub seed: Option<u64>,
     pub source: String,
 }

@@ -1,1 +1,184 @@
+//! Right programs pass their assignments, and wrong ones do not.
 
+use crate::common::*;
+use netsplit_workshop::{ASSIGNMENTS, Checker, RUNS_DEFAULT, check};
+use std::ops::Range;
+
+const FIRST_SEEDS: [u64; 5] = [0, 1_000, 31_337, 1 << 32, u64::MAX - RUNS_DEFAULT];
+
+fn is_sweep() -> bool {
+    is_set("NETSPLIT_SWEEP")
+}
+
+/// The seeds on which a solution is tried. The two solutions of an assignment meet different climates.
+fn share(is_second: bool) -> Range<u64> {
+    let count = if is_set("NETSPLIT_ALL") { 12 } else { 2 };
+    match (is_sweep(), is_second) {
+        (true, _) => 0..2_000,
+        (false, false) => 0..count,
+        (false, true) => count..2 * count,
+    }
+}
+
+fn assert_passes(id: &str, checker: &Checker, seeds: Range<u64>) {
+    for seed in seeds {
+        if checker.fails(seed).unwrap() {
+            panic!("{id}, seed {seed}: {:?}", checker.failure(seed));
+        }
+    }
+}
+
+fn reference_passes_at_the_recorded_costs(id: &str) {
+    let checker = checker(id, &solution(id, "reference.py"));
+    let calm = checker.calm().unwrap();
+    let recorded: Vec<_> = assignment(id).costs.iter().map(|it| it.reference).collect();
+    assert_eq!((calm.failure, calm.costs), (None, recorded), "{id}");
+    assert_passes(id, &checker, share(false));
+}
+
+fn second_passes(id: &str) {
+    let checker = checker(id, &solution(id, "second.py"));
+    if is_sweep() || is_set("NETSPLIT_ALL") {
+        assert_eq!(checker.calm().unwrap().failure, None, "{id}");
+    }
+    assert_passes(id, &checker, share(true));
+}
+
+/// With `NETSPLIT_WRITE=1`, `wrong.txt` gets the first seed that shows each mistake.
+fn mistakes_are_caught(id: &str) {
+    let all = wrong_ones(id);
+    assert!(all.len() >= 3, "{id}");
+    for wrong in all {
+        let (name, property) = (&wrong.name, &*wrong.property);
+        let checker = checker(id, &wrong.source);
+        let Some(seed) = wrong.seed else {
+            let failure = checker.calm().unwrap().failure;
+            assert_eq!(failure.expect(name).property, property, "{id} {name}");
+            continue;
+        };
+        let shows_it = |seed: &u64| checker.violated(*seed).unwrap() == Some(property);
+        if is_set("NETSPLIT_WRITE") {
+            let first = (0..RUNS_DEFAULT).find(shows_it).expect(name);
+            let [old, new] = [seed, first].map(|seed| format!("## {name} {property} {seed}\n"));
+            let text = solution(id, "wrong.txt").replace(&old, &new);
+            std::fs::write(path(&format!("tests/solutions/{id}/wrong.txt")), text).unwrap();
+        } else {
+            assert!(
+                shows_it(&seed),
+                "{id} {name}: NETSPLIT_WRITE=1 looks for another seed"
+            );
+        }
+        if is_sweep() {
+            let runs = FIRST_SEEDS.map(|first| {
+                let place = (first..first + RUNS_DEFAULT).position(|it| checker.fails(it).unwrap());
+                place.unwrap_or_else(|| panic!("{id} {name} passes from seed {first}")) + 1
+            });
+            let failure = checker.failure(seed).unwrap().unwrap();
+            let run = (failure.scenario).play(assignment(id), &program(&wrong.source));
+            assert_eq!(
+                violation(&*run),
+                Some((property, failure.why)),
+                "{id} {name}"
+            );
+            let acts = failure.scenario.acts.len();
+            println!("{id:16} {name:32} {property:14} {acts:2} acts, caught in runs {runs:3?}");
+        }
+    }
+}
+
+fn starter_runs_and_fails(id: &str) {
+    let checker = checker(id, assignment(id).starter);
+    let property = (0..6).find_map(|seed| checker.violated(seed).unwrap());
+    assert!(
+        property.is_some_and(|it| it != "runs"),
+        "{id}: {property:?}"
+    );
+    if is_sweep() {
+        let report = check(&checker, 0..RUNS_DEFAULT, &mut |_| ()).unwrap();
+        let failure = report.failure.expect(id);
+        // A cost is that of the whole run without faults.
+        let is_short = failure.property == "cost" || failure.scenario.acts.len() <= 8;
+        assert!(is_short, "{id}: {failure:?}");
+    }
+}
+
+/// A module of tests for each assignment, so that threads share them.
+macro_rules! ladder {
+    ($($module:ident)*) => {
+        $(mod $module {
+            fn id() -> String {
+                stringify!($module).replace('_', "-")
+            }
+            #[test]
+            fn reference_passes_at_the_recorded_costs() {
+                super::reference_passes_at_the_recorded_costs(&id());
+            }
+            #[test]
+            fn second_passes() {
+                super::second_passes(&id());
+            }
+            #[test]
+            fn mistakes_are_caught() {
+                super::mistakes_are_caught(&id());
+            }
+            #[test]
+            fn starter_runs_and_fails() {
+                super::starter_runs_and_fails(&id());
+            }
+        })*
+        const _: () = assert!([$(stringify!($module)),*].len() == ASSIGNMENTS.len());
+    };
+}
+
+ladder!(exactly_once unique_ids broadcast cheap_broadcast counter election register commit paxos raft);
+
+#[test]
+fn every_property_is_violated_by_a_mistake() {
+    let all = ASSIGNMENTS.iter().flat_map(|it| wrong_ones(it.id));
+    let violated: Vec<_> = all.map(|wrong| wrong.property).collect();
+    for (id, ..) in ASSIGNMENTS.iter().flat_map(|it| it.properties()) {
+        // The programs that violate `runs` are in errors.rs.
+        assert!(id == "runs" || violated.iter().any(|it| it == id), "{id}");
+    }
+}
+
+#[test]
+fn doing_nothing_passes_no_assignment() {
+    for assignment in &ASSIGNMENTS {
+        let checker = checker(assignment.id, "def on_request(req): pass");
+        let property = checker.violated(1).unwrap();
+        assert!(
+            matches!(property, Some("answers" | "answers-alone" | "leader-stays")),
+            "{}: {property:?}",
+            assignment.id
+        );
+    }
+}
+
+#[test]
+fn a_constant_answer_passes_no_assignment() {
+    for (id, answer, property) in [
+        ("exactly-once", "0", "linearizable"),
+        ("unique-ids", "me", "unique"),
+        ("broadcast", "[]", "reaches-all"),
+        ("broadcast", "list(range(99))", "not-invented"),
+        ("cheap-broadcast", "None", "not-invented"),
+        ("counter", "0", "converges"),
+        ("register", "0", "linearizable"),
+        ("commit", "True", "every-yes"),
+        ("paxos", "1", "proposed"),
+        ("raft", "0", "one-request"),
+    ] {
+        let checker = checker(id, &format!("def on_request(req): reply(req, {answer})"));
+        let found = (0..3).find_map(|seed| checker.violated(seed).unwrap());
+        assert_eq!(found, Some(property), "{id}: {answer}");
+    }
+}
+
+#[test]
+fn a_fixed_leader_is_no_election() {
+    let source = "if me == 1:\n node.role = 'leader'\n announce('leader', term=1)";
+    let checker = checker("election", source);
+    let found = (0..60).find_map(|seed| checker.violated(seed).unwrap());
+    assert_eq!(found, Some("leader-stays"));
+}

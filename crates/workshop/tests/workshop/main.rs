@@ -1,4 +1,11 @@
 //! The workshop's tests. They need the interpreter that `cargo xtask workshop` makes.
+//!
+//! `NETSPLIT_ALL=1` runs a larger share of the assignments' sweeps, and `cargo xtask sweep` the whole.
 
 mod common;
+mod errors;
+mod hostile;
 mod ladder;
+mod language;
+mod runs;
+mod texts;

@@ -1,0 +1,165 @@
+//! A program that goes wrong by itself violates `runs`, with the line and a hint.
+
+use crate::common::*;
+use engine::sim::{Input, NodeFault, NodeId};
+use netsplit_workshop::line_of;
+
+/// A program, the line that is named, and a part of the words.
+type Case<'a> = (&'a str, Option<u32>, &'a str);
+
+/// Gives all the words.
+fn assert_fail(cases: &[Case<'_>]) -> String {
+    let mut all = String::new();
+    for (source, line, words) in cases {
+        let run = play("exactly-once", source, &[], 2_000);
+        let (property, why) = violation(&*run).expect(source);
+        assert_eq!(
+            (property, line_of(&why)),
+            ("runs", *line),
+            "{source:.80}: {why:?}"
+        );
+        assert!(why.en.contains(words), "{source:.80}: {}", why.en);
+        assert!(!why.zh.is_ascii(), "{source:.80}");
+        all += &why.en;
+    }
+    all
+}
+
+#[test]
+#[rustfmt::skip]
+fn runaways_are_stopped() {
+    let brackets = format!("x = {}{}", "(".repeat(10_000), ")".repeat(10_000));
+    assert_fail(&[
+        ("def on_start():\n while True: pass", Some(2), "did not end"),
+        ("while True:\n try:\n  while True: pass\n except: pass", None, "did not end"),
+        ("def on_start():\n x = max(range(2000000000))", Some(2), "did not end"),
+        ("a = [1]\nwhile True: a = a + a", Some(2), "MemoryError"),
+        ("a = 3\nwhile True: a = a * a", Some(2), "did not end"),
+        ("for i in range(50000): x = [i, i, i]", None, "MemoryError"),
+        ("def f():\n f()\nf()", Some(2), "nested too deeply"),
+        ("a = []\nfor i in range(5000): a = [a]\nprint(a)", Some(3), "nested too deeply"),
+        (&brackets, None, "S1: "),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn nothing_outside_is_reached() {
+    assert_fail(&[
+        ("import js\njs.alert(1)", Some(1), "no browser"),
+        ("import time\ntime.time()", Some(2), "no real clock"),
+        ("import time\ntime.sleep(1)", Some(2), "no real clock"),
+        ("open('notes.txt')", Some(1), "no files"),
+        ("import os\nos.listdir()", Some(2), "no files"),
+        ("import uctypes\nfor at in range(0, 1 << 20, 4096): uctypes.bytearray_at(at, 4096)[:] = bytes(4096)", None, "broke down"),
+        ("import uctypes\nuctypes.bytearray_at(1 << 28, 1)[0] = 1", None, "broke down"),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn floods_are_stopped() {
+    assert_fail(&[
+        ("while True: print('waiting')", Some(1), "did not end"),
+        ("for i in range(501): print(i)", None, "more than 500 things"),
+        ("import __main__\n__main__.out.write(b'p' * 100001)", None, "more than 100 KB"),
+        ("for i in range(201): set_timer(str(i), 5)", None, "More than 200 timers"),
+        ("set_timer('x' * 61, 5)", None, "more than 60 characters"),
+        ("def on_request(req): reply(req, 'x' * 4000)", None, "more than 4000 bytes"),
+    ]);
+}
+
+#[test]
+fn a_storm_of_messages_is_stopped() {
+    let source = "def on_message(src, msg):\n for i in range(400): send(1, 'a')\nsend(1, 'a')";
+    assert_fail(&[(source, None, "too much work")]);
+}
+
+#[test]
+fn timers_that_keep_time_from_passing_are_stopped() {
+    let source = "def on_timer(name): set_timer(name, 0)\non_timer('a')";
+    assert_fail(&[(source, None, "too much work")]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn calls_are_checked() {
+    assert_fail(&[
+        ("send(1, 'a', x={1})", None, "send(\"a\", …) was given something that is not JSON"),
+        ("announce('a', x=float('nan'))", None, "announce(\"a\", …) was given"),
+        ("def on_request(req): reply(req, {1})", None, "reply(…) was given something"),
+        ("reply({'client': 9, 'number': 1})", None, "that no client made"),
+    ]);
+    for (source, words) in [
+        ("send(2, 'a')", "there is no node 2"),
+        ("send(1, {})", "is a str"),
+        ("reply(1)", "is the request"),
+        ("set_timer(100, 'a')", "a name and a number"),
+        ("cancel_timer(1)", "is a str"),
+    ] {
+        assert_fail(&[(source, Some(1), words)]);
+    }
+}
+
+#[rustfmt::skip]
+const SLIPS: &[Case<'static>] = &[
+    ("x = 1\n  y = 2", Some(2), "by four spaces"),
+    ("def on_start(): # a\n\nx = 1", Some(3), "must be indented"),
+    ("if me == 1\n    pass", Some(1), "needs a colon"),
+    ("if me = 1: pass", Some(1), "Compare with =="),
+    ("match me:\n    case 1: pass", Some(1), "has no match"),
+    ("x = [*nodes]", Some(1), "has no [*a]"),
+    ("x = {**{}}", Some(1), "has no [*a]"),
+    ("x = (1\n", Some(1), "brackets and quotes"),
+    ("print（1）", Some(1), "full-width"),
+    ("if me == 1：\n    pass", Some(1), "full-width"),
+    ("disk['total'] = 0", Some(1), "are not dicts"),
+    ("disk['total']", Some(1), "are not dicts"),
+    ("node['total'] = 0", Some(1), "are not dicts"),
+    ("node['total']", Some(1), "are not dicts"),
+    ("disk.total", Some(1), "on_first_start()"),
+    ("node.total", Some(1), "A crash empties node"),
+    ("def on_request(req): req.amount", Some(1), "is a dict"),
+    ("{'1': 2}[1]", Some(1), "every key arrives as a str"),
+    ("n = 0\ndef on_start():\n    n += 1", Some(3), "outlasts a handler"),
+    ("from dataclasses import dataclass", Some(1), "lacks that"),
+    ("", None, "The handlers are"),
+    ("def on_request(src, req): pass", None, "The handlers are"),
+    ("x = true", Some(1), "True, False and None"),
+    ("{}.get(1) + 1", Some(1), "is None"),
+    ("[1, 2] < (1, 3)", Some(1), "Use lists on both sides"),
+    ("{[1, 2]}", Some(1), "no member of a set"),
+    ("randint(0, 10**12)", Some(1), "below 2**31"),
+    ("send(1, 'ask', 3)", Some(1), "fields need names"),
+    ("def f(a, b, c, d, e, g, h, i, j, k, l, m, n, o):\n return [a, b, c, d, e, g, h, i, j, k, l, m, f(*range(14))]\nf(*range(14))", Some(2), "Use a loop"),
+    ("bytes(1 << 20)", Some(1), "about 600 KB"),
+    ("open('notes.txt')", Some(1), "Use disk"),
+];
+
+#[test]
+fn every_hint_is_reached() {
+    let acts =
+        [NodeFault::Crash, NodeFault::Restart].map(|fault| (1, Input::node(NodeId(0), fault)));
+    let run = play("exactly-once", "disk.f = [len]", &acts, 2);
+    let shown = assert_fail(SLIPS) + &violation(&*run).unwrap().1.en;
+    let source = include_str!("../../src/error.rs");
+    let (_, hints) = source.split_once("static HINTS").unwrap();
+    for hint in hints.split("Text::new(").skip(1) {
+        let (english, _) = hint.trim_start()[1..].split_once(".\",").unwrap();
+        assert!(shown.contains(&english.replace('\\', "")), "{english}");
+    }
+}
+
+#[test]
+fn what_was_printed_before_an_error_is_shown_and_nothing_is_sent() {
+    let run = play(
+        "exactly-once",
+        "print('before')\nsend(1, 'a')\n1 / 0",
+        &[],
+        100,
+    );
+    assert_eq!(printed(&*run), ["before"]);
+    let why = violation(&*run).unwrap().1;
+    assert_eq!(why.en, "S1, line 3: ZeroDivisionError: divide by zero");
+    assert!(!look_at(&*run).contains("sends"));
+}
