@@ -154,17 +154,6 @@ class Editor {
     this.#reveal(lines[0].from, lines[lines.length - 1].to, (seen) => seen < view.defaultLineHeight);
   }
 
-  /**
-   * Takes the focus, with the cursor before the first word of a line.
-   * @param {number} line
-   */
-  goTo(line) {
-    const { from, text } = this.#line(line);
-    const anchor = from + text.length - text.trimStart().length;
-    this.#view.focus();
-    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 48 }) });
-  }
-
   /** @param {string} label */
   setLabel(label) {
     this.#view.dispatch({ effects: labelling.reconfigure(labelled(label)) });

@@ -55,7 +55,7 @@ export default {
     const { page } = await open(visits, 'task=election');
     await type(page, WRONG);
     await role(page, 'check').click();
-    await verdict(page, /Broken in run \d+: One leader a term/, CHECK_MS);
+    await verdict(page, /Run \d+: Two leaders in one term/, CHECK_MS);
     await verdict(page, /S\d and S\d both lead term \d+/);
     await page.locator('[data-role=run][data-playing=true]').waitFor();
     await page.locator('.stage--broken').waitFor({ timeout: 60_000 });
@@ -63,7 +63,7 @@ export default {
     await role(page, 'why').click();
     await page.locator('.why').getByText(/vote\(term=\d+\)/).first().waitFor();
     await role(page, 'try-again').click();
-    await verdict(page, 'Still broken');
+    await verdict(page, 'Tried again: Two leaders');
     await type(page, ELECTION);
     await role(page, 'try-again').click();
     await verdict(page, 'survives that failure');
@@ -141,7 +141,7 @@ export default {
     }
     await page.locator('.transport__pace').selectOption({ index: 2 });
     await page.locator('.transport__play').click();
-    await verdict(page, 'Broken: No id twice', 60_000);
+    await verdict(page, 'An id was given out twice', 60_000);
     await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
     await role(page, 'try-again').click();
     await verdict(page, 'survives that failure');

@@ -70,6 +70,13 @@ impl Assignment {
             .map(|rule| (rule.id, &rule.name, &rule.claim))
     }
 
+    /// Says in a few words that the property with this id is violated.
+    pub fn headline(&self, property: &str) -> &'static Text {
+        static TOO_COSTLY: Text = Text::new("It costs too much", "开销太大");
+        let rule = self.all_rules().find(|rule| rule.id == property);
+        rule.map_or(&TOO_COSTLY, |rule| &rule.headline)
+    }
+
     pub(crate) fn all_rules(&self) -> impl Iterator<Item = &'static Rule> + use<> {
         [&rules::RUNS].into_iter().chain(self.rules.iter().copied())
     }

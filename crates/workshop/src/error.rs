@@ -15,6 +15,8 @@ pub enum Error {
     TooDeep(Option<u32>),
     Unavailable(Option<u32>),
     Broken,
+    /// The function on this line is never called, and has nearly the name of this handler, which is missing.
+    Misspelt(u32, &'static str),
     /// This call was given something that JSON cannot hold.
     NotJson(String),
     NoRequest,
@@ -52,6 +54,7 @@ impl Error {
         let line = match *self {
             Self::Raised(line, _) | Self::Endless(line) => line,
             Self::TooDeep(line) | Self::Unavailable(line) => line,
+            Self::Misspelt(line, _) => Some(line),
             _ => None,
         };
         // An open bracket is noticed only behind the last line.
@@ -81,8 +84,12 @@ impl Error {
             ),
             Self::TooDeep(_) => TOO_DEEP.clone(),
             Self::Unavailable(_) => Text::new(
-                "A node has no real clock and no browser. Use now() and set_timer().",
-                "节点没有真实的时钟，也无法访问浏览器。请使用 now() 和 set_timer()。",
+                "A node has no real clock and no browser. To wait, use set_timer(). For the time, use now().",
+                "节点没有真实的时钟，也无法访问浏览器。要等待，请用 set_timer()；要读时间，请用 now()。",
+            ),
+            Self::Misspelt(_, handler) => text!(
+                "Nothing calls this function. Did you mean {handler}?",
+                "这个函数不会被调用。是否想写 {handler}？"
             ),
             Self::Broken => Text::new(
                 "Python broke down. Its memory is full or damaged.",
@@ -143,7 +150,8 @@ static HINTS: &[(&[&str], Text)] = &[
     (&["'Disk' object doesn't", "'Disk' object isn't", "'Node' object doesn't", "'Node' object isn't"], Text::new("disk and node are not dicts: write disk.total.", "disk 和 node 不是字典，请写成 disk.total。")),
     (&["'Disk' object has no attribute"], Text::new("Give it a first value in on_first_start().", "请在 on_first_start() 里给它一个初始值。")),
     (&["'Node' object has no attribute"], Text::new("A crash empties node. Give it a value in on_start().", "崩溃会清空 node。请在 on_start() 里给它赋值。")),
-    (&["'dict' object has no attribute"], Text::new("A message or a request is a dict: write msg[\"type\"].", "消息和请求都是字典，请写成 msg[\"type\"]。")),
+    (&["name of a timer is a str"], Text::new("Write it as a text, such as f'retry {value}'.", "请写成字符串，例如 f'retry {value}'。")),
+    (&["there is no node '"], Text::new("A server is a number, not a text. Use int().", "服务器编号是数字，不是字符串。请用 int() 转换。")),
     (&["KeyError"], Text::new("The dict lacks this key. In a message, every key arrives as a str.", "字典里没有这个键。消息里的键在到达时都会变成字符串。")),
     (&["local variable referenced before"], Text::new("Keep what outlasts a handler in node or disk.", "需要跨处理函数保留的数据，请放进 node 或 disk。")),
     (&["ImportError"], Text::new("This Python lacks that. It has random, math, json, heapq and collections.", "这里的 Python 没有它。可用的有 random、math、json、heapq 和 collections。")),
@@ -180,6 +188,13 @@ fn hint(words: &str, lines: &[&str]) -> Option<Text> {
             ),
             _ => syntax_hint(bare(code)),
         });
+    }
+    if let Some((_, name)) = words.split_once("'dict' object has no attribute ") {
+        let name = name.trim_matches('\'');
+        return Some(text!(
+            "A message or a request is a dict: write [\"{name}\"], not .{name}.",
+            "消息和请求都是字典，请写成 [\"{name}\"]，而不是 .{name}。"
+        ));
     }
     if words.contains("recursion depth") || words.contains("pystack exhausted") {
         return Some(TOO_DEEP.clone());

@@ -2,6 +2,7 @@
 
 use crate::error::Error;
 use engine::i18n::{Lang, say};
+use kit::session::words::nearest;
 use python::{Call, Op, Python, Runtime};
 use std::rc::Rc;
 
@@ -47,6 +48,37 @@ pub fn clean_source(text: &str) -> Result<String, SourceError> {
     }
 }
 
+/// A function that was meant to be a handler. Otherwise a misspelt `on_start` would only show as a wrong algorithm.
+fn misspelt(source: &str) -> Option<Error> {
+    const HANDLERS: [&str; 5] = [
+        "on_first_start",
+        "on_start",
+        "on_message",
+        "on_request",
+        "on_timer",
+    ];
+    // Such a program may call its functions by names that it computes.
+    if ["globals(", "getattr(", "eval("]
+        .iter()
+        .any(|it| source.contains(it))
+    {
+        return None;
+    }
+    let missing = HANDLERS
+        .into_iter()
+        .filter(|it| !source.contains(&format!("{it}(")));
+    let missing: Vec<_> = missing.collect();
+    (1..).zip(source.lines()).find_map(|(line, code)| {
+        let name = code
+            .strip_prefix("def ")?
+            .split('(')
+            .next()
+            .filter(|name| name.len() < 20 && name.starts_with("on"))?;
+        let handler = nearest(name, missing.iter().copied()).filter(|it| *it != name.trim())?;
+        (source.matches(name).count() == 1).then_some(Error::Misspelt(line, handler))
+    })
+}
+
 /// A program. One that does not compile fails when its first node starts.
 #[derive(Clone)]
 pub struct Program {
@@ -61,7 +93,8 @@ impl Program {
         let (source, mut python) = (clean_source(source)?, python.clone());
         let done = python.call(Call::new(Op::Compile, &source), COMPILE_FUEL);
         let runtime = Some(python.runtime());
-        let compiled = Error::of(&done).map_or_else(|| Ok(python.resting()), Err);
+        let compiled = Error::of(&done).or_else(|| misspelt(&source));
+        let compiled = compiled.map_or_else(|| Ok(python.resting()), Err);
         Ok(Self {
             source: source.into(),
             compiled: Rc::new(compiled),

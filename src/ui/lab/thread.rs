@@ -48,6 +48,8 @@ const SILENCE_MS_MAX: u32 = 60_000;
 /// A thread at work; dropped, it ends.
 pub struct Thread {
     worker: Worker,
+    /// Is told how the number of unfinished orders changes, also by zero.
+    watch: Rc<dyn Fn(i32)>,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
     _on_error: Closure<dyn FnMut()>,
 }
@@ -59,16 +61,19 @@ impl Thread {
         let worker = worker()?;
         let order = Uint8Array::from(order);
         let asked = worker.clone();
-        let watch = {
-            let on_error = on_error.clone();
-            move || {
+        let watch: Rc<dyn Fn(i32)> = {
+            let (on_error, open, watchdog) = (on_error.clone(), Cell::new(0), Cell::new(None));
+            Rc::new(move |change| {
+                open.set(open.get() + change);
                 let on_error = on_error.clone();
-                Timeout::new(SILENCE_MS_MAX, move || on_error())
-            }
+                let watch = || Timeout::new(SILENCE_MS_MAX, move || on_error());
+                watchdog.set((open.get() > 0).then(watch));
+            })
         };
-        let watchdog = Cell::new(Some(watch()));
+        watch(1);
+        let heard = Rc::clone(&watch);
         let on_message = Closure::new(move |event: MessageEvent| {
-            watchdog.set(event.data().as_bool().is_none().then(&watch));
+            heard(-i32::from(event.data().as_bool().is_some()));
             match event.data().dyn_into::<Uint8Array>() {
                 Ok(bytes) => {
                     if let Ok(word) = postcard::from_bytes(&bytes.to_vec()) {
@@ -90,6 +95,7 @@ impl Thread {
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         Some(Self {
             worker,
+            watch,
             _on_message: on_message,
             _on_error: on_error,
         })
@@ -97,6 +103,7 @@ impl Thread {
 
     /// Gives a further order to a thread that has carried out its first.
     pub fn order(&self, order: &[u8]) {
+        (self.watch)(1);
         // Bytes can always be handed over.
         let _ = self.worker.post_message(&Uint8Array::from(order));
     }

@@ -54,18 +54,18 @@ pub(in crate::ui) struct Moment {
     /// The function that ran in the last step.
     pub handler: &'static str,
     pub prints: Vec<String>,
-    /// The name of a violated property, and what happened.
-    pub broken: Option<(Text, Text)>,
+    /// The id of a violated property, and what happened.
+    pub broken: Option<(&'static str, Text)>,
 }
 
-/// The name of the property that was violated first, and what happened.
-pub(in crate::ui) fn first_broken(properties: &[PropertyView]) -> Option<(Text, Text)> {
+/// The id of the property that was violated first, and what happened.
+pub(in crate::ui) fn first_broken(properties: &[PropertyView]) -> Option<(&'static str, Text)> {
     let violations = properties.iter().filter_map(|it| match &it.verdict {
-        Verdict::Violated(mark, why) => Some((mark.step, &it.name, why)),
+        Verdict::Violated(mark, why) => Some((mark.step, it.id, why)),
         _ => None,
     });
-    let (_, name, why) = violations.min_by_key(|it| it.0)?;
-    Some((name.clone(), why.clone()))
+    let (_, id, why) = violations.min_by_key(|it| it.0)?;
+    Some((id, why.clone()))
 }
 
 struct Workshop {
@@ -73,22 +73,15 @@ struct Workshop {
     /// The violation at which the run stood when it was opened, with its step.
     ending: OnceCell<(u32, Climax)>,
     on_moment: Callback<Moment>,
-    /// True for another seed.
-    on_restart: Callback<bool>,
 }
 
 impl Host {
-    pub(in crate::ui) fn workshop(
-        opening: Opening,
-        on_moment: Callback<Moment>,
-        on_restart: Callback<bool>,
-    ) -> Self {
+    pub(in crate::ui) fn workshop(opening: Opening, on_moment: Callback<Moment>) -> Self {
         let opening = Cell::new(Some(opening));
         Self(Rc::new(Workshop {
             opening,
             ending: OnceCell::new(),
             on_moment,
-            on_restart,
         }))
     }
 }
@@ -106,8 +99,6 @@ impl Hosting for Workshop {
         }
         match msg {
             Msg::Act(Act::Presenter | Act::Quiz | Act::Continue | Act::StoryBack) => return false,
-            Msg::Act(Act::Rerun) => self.on_restart.emit(false),
-            Msg::Act(Act::NewSeed) => self.on_restart.emit(true),
             Msg::Frame(_) => page.skip_silence(),
             _ => {}
         }

@@ -20,8 +20,10 @@ use yew::prelude::*;
 
 /// Where it is kept that the reader wants a plain text field.
 const PLAIN: &str = "workshop.plain";
-/// A mended program runs this much longer than the failure did, in case it only fails later.
-const AFTERMATH: Micros = Micros::from_s(1);
+/// A mended program runs this much longer than the failure did: longer than it may take to make progress.
+const AFTERMATH: Micros = Micros::from_s(4);
+/// *Run* always gives the same run, so that an edit is the only difference.
+const SEED: u64 = 1;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -40,8 +42,7 @@ pub enum Msg {
     Replace(String),
     Save,
     TogglePlain,
-    /// True for another seed.
-    Run(bool),
+    Run,
     Check,
     Stop,
     Worked((usize, Option<Done>)),
@@ -62,8 +63,8 @@ pub enum Status {
     Free,
     Checking(Crew),
     Checked(Report),
-    /// The last failure was played again. These are the name and the words of the property that it violated, if any.
-    Retried(Option<(Text, Text)>),
+    /// The last failure was played again. These are the id and the words of the property that it violated, if any.
+    Retried(Option<(&'static str, Text)>),
 }
 
 /// The run on the stage.
@@ -98,7 +99,8 @@ pub struct Desk {
     pub costs: Rc<[u32]>,
     pub is_plain: bool,
     pub verdict: NodeRef,
-    seed: u64,
+    /// Whether the program that passed last could not be kept for handing in.
+    pub is_pass_lost: bool,
 }
 
 async fn load(link: Option<Rc<CodeLink>>) -> Option<(Python, Option<Box<dyn Session>>)> {
@@ -138,12 +140,12 @@ impl Component for Desk {
             costs: Rc::default(),
             is_plain: store::get(PLAIN).as_deref() == Some("true"),
             verdict: NodeRef::default(),
-            seed: 1,
+            is_pass_lost: false,
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_asked = matches!(msg, Msg::Run(_) | Msg::Check | Msg::TryAgain);
+        let is_asked = matches!(msg, Msg::Run | Msg::Check | Msg::TryAgain);
         match msg {
             Msg::Load => {
                 self.status = Status::Loading;
@@ -169,10 +171,7 @@ impl Component for Desk {
                 self.is_plain = !self.is_plain;
                 store::set(PLAIN, if self.is_plain { "true" } else { "false" });
             }
-            Msg::Run(is_other) => {
-                self.seed += u64::from(is_other);
-                self.run(ctx, Opening::Plays);
-            }
+            Msg::Run => self.run(ctx, Opening::Plays),
             Msg::Check => self.check(ctx),
             Msg::Stop => self.status = Status::Free,
             Msg::Worked((thread, done)) => self.worked(ctx, thread, done),
@@ -238,11 +237,7 @@ impl Desk {
             faults,
             number: self.staged.as_ref().map_or(0, |staged| staged.number + 1),
             run: OpenedRun(cell(run)),
-            host: Host::workshop(
-                opening,
-                ctx.link().callback(Msg::Moment),
-                ctx.link().callback(Msg::Run),
-            ),
+            host: Host::workshop(opening, ctx.link().callback(Msg::Moment)),
             source,
         });
     }
@@ -250,14 +245,19 @@ impl Desk {
     fn run(&mut self, ctx: &Context<Self>, opening: Opening) {
         if let Some(program) = self.compile(self.source().to_owned()) {
             self.status = Status::Free;
-            let run = Scenario::fresh(self.seed).play(ctx.props().assignment, &program);
+            let run = Scenario::fresh(SEED).play(ctx.props().assignment, &program);
             self.stage(ctx, run, program.source().to_owned(), opening);
         }
     }
 
     fn observe(&mut self, moment: Moment) {
         let is_new = moment.broken.is_some() && self.moment.broken.is_none();
-        if let (true, Status::Free, Some(staged)) = (is_new, &self.status, &self.staged) {
+        let is_news = match &self.status {
+            Status::Checked(report) => report.failure.is_none(),
+            status => matches!(status, Status::Free | Status::Retried(None)),
+        };
+        if let Some(staged) = self.staged.as_ref().filter(|_| is_new && is_news) {
+            self.status = Status::Free;
             let (scenario, is_partial) = Scenario::of(&**staged.run.0.borrow());
             // A program that does not even start is no failure to keep in place of another.
             if scenario.until > Micros::ZERO {
@@ -271,7 +271,13 @@ impl Desk {
     }
 
     fn replace(&mut self, ctx: &Context<Self>, source: String) {
-        self.draft.replace(source);
+        if !self.draft.replace(source) {
+            return;
+        }
+        // A check that began with a link's program must not end as the student's own.
+        if matches!(self.status, Status::Checking(_)) {
+            self.status = Status::Free;
+        }
         if self.foreign.take().is_some() {
             // A reload then opens the draft, and not the link again.
             let address = super::address(&ctx.props().route, Some(ctx.props().assignment.id));
@@ -322,14 +328,13 @@ impl Desk {
         };
         let (scenario, opening) = match &report.failure {
             Some(failure) => (failure.scenario.clone(), Opening::Replays),
-            None => (Scenario::fresh(self.seed), Opening::Stands),
+            None => (Scenario::fresh(SEED), Opening::Stands),
         };
         let run = scenario.play(assignment, &program);
         if report.failure.is_none() {
             self.failure = None;
-            if let (None, Ok(link)) = (&self.foreign, run.link()) {
-                drafts::keep_passed(assignment.id, &link);
-            }
+            let keep = || drafts::keep_passed(assignment.id, run.link().ok().as_deref());
+            self.is_pass_lost = self.foreign.is_none() && !keep();
         } else if run.just_broken().is_some() && scenario.until > Micros::ZERO {
             self.failure = Some(Remembered {
                 scenario,
@@ -353,7 +358,11 @@ impl Desk {
         let mut scenario = failure.scenario.clone();
         scenario.until += AFTERMATH;
         let run = scenario.play(ctx.props().assignment, &program);
-        self.status = Status::Retried(first_broken(&run.properties()));
+        self.status = match first_broken(&run.properties()) {
+            // It was cut short, and so shows nothing.
+            None if run.status().at_limit => Status::Free,
+            broken => Status::Retried(broken),
+        };
         self.stage(ctx, run, program.source().to_owned(), Opening::Replays);
     }
 }

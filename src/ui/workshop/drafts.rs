@@ -16,9 +16,10 @@ pub fn has_passed(assignment: &str) -> bool {
     store::get(&key("passed", assignment)).is_some_and(|link| !link.is_empty())
 }
 
-/// Keeps the link of a program in which the check found no failure, to be handed in.
-pub fn keep_passed(assignment: &str, link: &str) {
-    store::set(&key("passed", assignment), link);
+/// Keeps the link of a program in which the check found no failure, to be handed in. False if it has none, or the
+/// browser refuses.
+pub fn keep_passed(assignment: &str, link: Option<&str>) -> bool {
+    link.is_some_and(|link| store::set(&key("passed", assignment), link))
 }
 
 /// The draft of one assignment.
@@ -52,10 +53,14 @@ impl Draft {
         self.source = source;
     }
 
-    pub fn replace(&mut self, source: String) {
-        let is_set_aside = source == self.source || self.set_aside(&self.source);
-        self.edit(source);
-        self.is_kept &= is_set_aside;
+    /// False if the draft stays, because it could not be set aside.
+    pub fn replace(&mut self, source: String) -> bool {
+        let is_safe = source == self.source || self.set_aside(&self.source);
+        match is_safe {
+            true => self.edit(source),
+            false => self.is_kept = false,
+        }
+        is_safe
     }
 
     /// The latest first.

@@ -18,15 +18,15 @@ fn paragraph(words: &str) -> Html {
 }
 
 impl Desk {
-    /// The name and the words of the violation that the page is about.
-    pub(super) fn broken(&self) -> Option<(&Text, &Text)> {
-        let of_moment = self.moment.broken.as_ref().map(|(name, why)| (name, why));
+    /// The id of the property and the words of the violation that the page is about.
+    pub(super) fn broken(&self) -> Option<(&str, &Text)> {
+        let of_moment = self.moment.broken.as_ref().map(|(id, why)| (*id, why));
         match &self.status {
             Status::Checked(Report {
                 failure: Some(it), ..
-            }) => Some((&it.name, &it.why)),
-            Status::Retried(Some((name, why))) => Some((name, why)),
-            Status::Free | Status::Checked(_) | Status::Retried(None) => of_moment,
+            }) => Some((&it.property, &it.why)),
+            Status::Retried(Some((id, why))) => Some((id, why)),
+            Status::Free => of_moment,
             _ => None,
         }
     }
@@ -49,24 +49,17 @@ impl Desk {
     fn said(&self, ctx: &Context<Self>) -> Said {
         let lang = ctx.props().lang;
         let said = |tone, en, zh, more| Said(tone, lang.pick::<&str>(en, zh).to_owned(), more);
-        if let Some((name, why)) = self.broken() {
-            let name = name.get(lang);
+        if let Some((id, why)) = self.broken() {
+            let what = ctx.props().assignment.headline(id).get(lang);
             let headline = match &self.status {
-                Status::Checked(report) if report.failure.is_some() && report.runs > 0 => {
-                    say!(
-                        lang,
-                        "Broken in run {0}: {name}",
-                        "第 {0} 次运行违反了：{name}",
-                        report.runs
-                    )
-                }
-                Status::Checked(report) if report.failure.is_some() => say!(
+                Status::Checked(report) if report.runs > 0 => say!(
                     lang,
-                    "Broken without any fault: {name}",
-                    "没有故障就违反了：{name}"
+                    "Run {0}: {what}",
+                    "第 {0} 次运行：{what}",
+                    report.runs
                 ),
-                Status::Retried(Some(_)) => say!(lang, "Still broken: {name}", "仍被违反：{name}"),
-                _ => say!(lang, "Broken: {name}", "被违反：{name}"),
+                Status::Retried(_) => say!(lang, "Tried again: {what}", "再试一次：{what}"),
+                _ => what.to_owned(),
             };
             return Said(
                 "bad",
@@ -105,14 +98,7 @@ impl Desk {
             Status::Refused(error) => Said("bad", error.words(lang), Html::default()),
             Status::Checking(crew) => checking(ctx, crew),
             Status::Checked(report) => self.passed(ctx, report),
-            Status::Retried(_) => said(
-                "good",
-                "Your program survives that failure",
-                "你的程序挺过了那次失败",
-                html! {
-                    <>{ paragraph(lang.pick("Press Check to look for others.", "点“检查”，看看还有没有别的失败。")) }{ self.partial(lang) }</>
-                },
-            ),
+            Status::Retried(_) => self.survived(lang),
             Status::Free => Said(
                 "plain",
                 say!(lang, "Run it, then break it", "先运行，再破坏"),
@@ -142,16 +128,50 @@ impl Desk {
         (!all.is_empty()).then(|| html! { <small data-role="faults">{ words }</small> })
     }
 
+    fn is_partial(&self) -> bool {
+        let is_retried = matches!(self.status, Status::Retried(_));
+        is_retried && self.failure.as_ref().is_some_and(|it| it.is_partial)
+    }
+
     fn partial(&self, lang: Lang) -> Html {
-        let is_partial = self
-            .failure
-            .as_ref()
-            .is_some_and(|failure| failure.is_partial);
         let words = lang.pick(
             "What you did to single messages is left out, since this program may send others.",
             "对单条消息的操作已略去，因为这个程序发送的消息可能不同。",
         );
-        html! { if is_partial && matches!(self.status, Status::Retried(_)) { { paragraph(words) } } }
+        html! { if self.is_partial() { { paragraph(words) } } }
+    }
+
+    fn edited(&self, lang: Lang) -> Html {
+        let words = lang.pick(
+            "You have edited the program since. ",
+            "之后你又修改过程序。",
+        );
+        html! { if self.is_edited() { <strong>{ words }</strong> } }
+    }
+
+    fn survived(&self, lang: Lang) -> Said {
+        let (tone, headline) = match self.is_partial() {
+            true => (
+                "plain",
+                lang.pick("No failure under the other faults", "在其余故障下没有失败"),
+            ),
+            false => (
+                "good",
+                lang.pick(
+                    "Your program survives that failure",
+                    "你的程序挺过了那次失败",
+                ),
+            ),
+        };
+        let onward = lang.pick(
+            "Press Check to look for others.",
+            "点“检查”，看看还有没有别的失败。",
+        );
+        Said(
+            tone,
+            headline.to_owned(),
+            html! { <>{ self.partial(lang) }<p>{ self.edited(lang) }{ onward }</p></> },
+        )
     }
 
     fn passed(&self, ctx: &Context<Self>, report: &Report) -> Said {
@@ -176,7 +196,10 @@ impl Desk {
             .nth(1);
         let more = html! {
             <p>
-                if self.is_edited() { <strong>{ lang.pick("You have edited the program since. ", "之后你又修改过程序。") }</strong> }
+                { self.edited(lang) }
+                if self.is_pass_lost {
+                    <strong>{ lang.pick("It could not be kept for handing in. Save it as a file. ", "程序未能保存以供提交，请把它保存为文件。") }</strong>
+                }
                 { for costs }
                 if let Some(next) = next {
                     <a href={address(&props.route, Some(next.id))}>{ lang.pick("Next: ", "下一题：") }{ next.title.get(lang) }</a>

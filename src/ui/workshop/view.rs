@@ -65,7 +65,7 @@ impl Desk {
         let mark = why.and_then(|why| Some((workshop::line_of(why)?, why.get(lang).to_owned())));
         let submit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            Msg::Run(false)
+            Msg::Run
         });
         let is_off = matches!(self.status, Status::Loading | Status::Missing);
         html! {
@@ -78,7 +78,7 @@ impl Desk {
                     <pre class="workshop__prints" data-role="prints">{ self.moment.prints.join("\n") }</pre>
                 }
                 <div class="workshop__buttons">
-                    <button type="submit" class="btn" data-role="run-program" title="Ctrl+Enter" disabled={is_off}>
+                    <button type="submit" class="btn" data-role="run-program" title={(!self.is_plain).then_some("Ctrl+Enter")} disabled={is_off}>
                         { icon(Sign::Play) }{ lang.pick("Run", "运行") }
                     </button>
                     <button type="button" class="btn btn--primary" data-role="check" disabled={is_off}
@@ -118,7 +118,7 @@ impl Desk {
         html! {
             if !self.draft.is_kept {
                 <div class="banner" role="alert">
-                    <p>{ lang.pick("This browser does not keep your draft.", "这个浏览器无法保存你的草稿。") }</p>
+                    <p>{ lang.pick("This browser's storage is full or blocked.", "浏览器的存储空间已满或被禁用。") }</p>
                     { button(ctx, "btn", "rescue", save_words(lang), || Msg::Save) }
                 </div>
             }

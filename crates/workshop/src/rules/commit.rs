@@ -62,6 +62,7 @@ fn keep_votes(votes: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
 pub static DECIDE_ALIKE: Rule = Rule {
     id: "decide-alike",
     name: Text::new("All decide alike", "决定一致"),
+    headline: Text::new("The decisions differ", "决定不一致"),
     claim: Text::new(
         "No transaction is both committed and aborted.",
         "任何事务都不会既提交又中止。",
@@ -92,6 +93,7 @@ pub static DECIDE_ALIKE: Rule = Rule {
 pub static EVERY_YES: Rule = Rule {
     id: "every-yes",
     name: Text::new("Commit needs every yes", "全部同意才能提交"),
+    headline: Text::new("A decision ignored the votes", "决定与投票不符"),
     claim: Text::new(
         "A commit needs a yes from every participant. An abort needs a no, or a fault.",
         "提交需要每个参与者都同意。中止需要有人拒绝，或者发生过故障。",
@@ -128,6 +130,7 @@ pub static EVERY_YES: Rule = Rule {
 pub static ALL_DECIDE: Rule = Rule {
     id: "all-decide",
     name: Text::new("All decide", "最终都有决定"),
+    headline: Text::new("A participant never decided", "参与者始终没有决定"),
     claim: Text::new(
         "A participant that said yes has decided 3 s after faults have ended.",
         "故障结束 3 秒后，表示过同意的参与者都已作出决定。",
@@ -143,7 +146,7 @@ pub static ALL_DECIDE: Rule = Rule {
             .find(|(_, kept)| kept.text == YES && is_late(kept.at))
         {
             Some(((txn, _), kept)) => Err(text!(
-                "{0} said yes to transaction {txn}, and has not decided after 3 s on a sound network.",
+                "{0} said yes to transaction {txn}, and has not decided after 3 s on a healthy network.",
                 "{0} 同意了事务 {txn}，但网络正常 3 秒后仍未作出决定。",
                 step.name(kept.node)
             )),

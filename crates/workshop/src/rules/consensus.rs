@@ -9,6 +9,7 @@ use engine::sim::{Micros, NodeId, What};
 pub static ONE_LEADER: Rule = Rule {
     id: "one-leader",
     name: Text::new("One leader a term", "每个任期只有一个领导者"),
+    headline: Text::new("Two leaders in one term", "同一任期出现两个领导者"),
     claim: Text::new(
         "No two servers announce that they lead the same term.",
         "不会有两台服务器宣布自己是同一任期的领导者。",
@@ -34,8 +35,9 @@ pub static ONE_LEADER: Rule = Rule {
 pub static LEADER_STAYS: Rule = Rule {
     id: "leader-stays",
     name: Text::new("A leader who stays", "领导者稳定下来"),
+    headline: Text::new("No lasting leader", "没有稳定的领导者"),
     claim: Text::new(
-        "After 3 s on a sound network there is one leader, who stays. That holds while a minority is down, too.",
+        "After 3 s on a healthy network there is one leader, who stays. That holds while a minority is down, too.",
         "网络正常 3 秒后，只有一个领导者且不再更换。少数服务器宕机时也是如此。",
     ),
     judge: leader_stays,
@@ -56,7 +58,7 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
         let before = leaders.insert((term, 0), step.keep(node, ""));
         if is_due && before.is_none() {
             return Err(text!(
-                "{0} became leader of term {term}, although the network has been sound for 3 s.",
+                "{0} became leader of term {term}, although the network has been healthy for 3 s.",
                 "网络已正常 3 秒，却又换了领导者：{0}，任期 {term}。",
                 step.name(node)
             ));
@@ -72,14 +74,14 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
     let leads = |it: &&Kept| it.text.is_empty() && matches!(role(it.node), Some("" | LEADER));
     let Some(leader) = leaders.values().next_back().filter(leads) else {
         return Err(Text::new(
-            "The network has been sound for 3 s, and there is no leader.",
+            "The network has been healthy for 3 s, and there is no leader.",
             "网络已正常 3 秒，仍然没有领导者。",
         ));
     };
     let is_rival = |id: &NodeId| *id != leader.node && role(*id) == Some(LEADER);
     match step.world.ids().find(is_rival) {
         Some(rival) => Err(text!(
-            "The network has been sound for 3 s. {0} leads, but {1} still takes itself for the leader.",
+            "The network has been healthy for 3 s. {0} leads, but {1} still takes itself for the leader.",
             "网络已正常 3 秒。领导者是 {0}，但 {1} 仍以为自己是领导者。",
             step.name(leader.node),
             step.name(rival)
@@ -91,6 +93,7 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
 pub static ONE_REQUEST: Rule = Rule {
     id: "one-request",
     name: Text::new("One request an index", "每个索引只有一个请求"),
+    headline: Text::new("The logs do not agree", "日志对不上"),
     claim: Text::new(
         "All servers apply the same request at the same index.",
         "所有服务器在同一索引处应用相同的请求。",
@@ -155,6 +158,7 @@ fn answers<'a>(step: &'a Step<'_>) -> impl Iterator<Item = (NodeId, &'a str)> {
 pub static AGREEMENT: Rule = Rule {
     id: "agreement",
     name: Text::new("One value", "只有一个值"),
+    headline: Text::new("Two values were chosen", "选定了两个值"),
     claim: Text::new(
         "Every answer names the same value (agreement).",
         "所有回答给出的都是同一个值（一致性）。",
@@ -182,6 +186,7 @@ pub static AGREEMENT: Rule = Rule {
 pub static PROPOSED: Rule = Rule {
     id: "proposed",
     name: Text::new("The value was proposed", "值是被提议过的"),
+    headline: Text::new("Nobody proposed the answer", "回答的值没有人提议过"),
     claim: Text::new(
         "Some client proposed that value (validity).",
         "这个值是某个客户端提议过的（有效性）。",

@@ -1,17 +1,22 @@
 //! What clients may be told: of a number, of ids, of broadcast values.
 
-use super::{A_NUMBER, Exchange, Memory, Rule, Step};
+use super::{A_NUMBER, Exchange, Memory, Rule, Step, and};
 use crate::json;
 use crate::protocol::{Message, Op};
 use engine::checks::linearizable::{self, Answer, Model, Operation, Verdict};
 use engine::i18n::{Text, text};
+use engine::sim::NodeId;
 
 /// A history that takes the search longer counts as linearizable.
 const CONFIGURATIONS_MAX: u64 = 20_000;
 
+/// Where the last request is remembered that got different answers.
+const ANSWERED_TWICE: (i64, u16) = (i64::MAX, 0);
+
 pub static LINEARIZABLE: Rule = Rule {
     id: "linearizable",
     name: Text::new("Each request takes effect once", "每个请求只生效一次"),
+    headline: Text::new("A client got a wrong answer", "客户端得到了错误的回答"),
     claim: Text::new(
         "The answers fit one order of the requests, each taking effect before its answer (linearizability).",
         "所有回答都符合请求的某一种先后顺序，且每个请求在得到回答之前生效（线性一致性）。",
@@ -62,16 +67,51 @@ fn operation(exchange: &Exchange) -> Operation<Number> {
     }
 }
 
-fn is_linearizable(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+/// Remembers the answers that servers have sent, by their requests' numbers and clients.
+fn is_linearizable(sent: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
+    for (server, client, message) in step.sent() {
+        if let Message::Answer(number, value) = message {
+            let value = json::shown(value, 12);
+            let first = sent
+                .entry(((*number).into(), client.0))
+                .or_insert_with(|| step.keep(server, &value));
+            if first.text != value {
+                let both = format!("{} #{number}: {} → {value}", step.name(client), first.text);
+                sent.insert(ANSWERED_TWICE, step.keep(server, &both));
+            }
+        }
+    }
     let Some((ended, answer)) = step.answered(Op::Add).or(step.answered(Op::Read)) else {
         return Ok(());
     };
     let answer = json::whole(answer).ok_or_else(|| step.misshapen(ended, answer, &A_NUMBER))?;
     let history: Vec<_> = step.history.iter().map(operation).collect();
-    let Verdict::Not(_) = linearizable::check(&Number, &history, CONFIGURATIONS_MAX).verdict else {
+    let Verdict::Not(found) = linearizable::check(&Number, &history, CONFIGURATIONS_MAX).verdict
+    else {
         return Ok(());
     };
     let (client, ask) = (step.name(ended.client), ended.ask);
+    let before = found
+        .order
+        .iter()
+        .take_while(|place| **place != found.stuck);
+    let apply = |state, place: &usize| {
+        Number
+            .apply(&state, &history[*place].input)
+            .map_or(state, |it| it.0)
+    };
+    let fitting = before.chain([&found.stuck]).fold(0, apply);
+    let words = match step.history[found.stuck].asked == ended.asked {
+        true => text!(
+            "{client} got {answer} for “{ask}”. {0} would have fitted.",
+            "{client} 的请求“{ask}”得到了 {answer}，而 {0} 才说得通。",
+            fitting
+        ),
+        false => text!(
+            "{client} got {answer} for “{ask}”.",
+            "{client} 的请求“{ask}”得到了 {answer}。"
+        ),
+    };
     let others = step
         .history
         .iter()
@@ -79,15 +119,24 @@ fn is_linearizable(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
         .filter(|it| it.asked != ended.asked);
     let mut others: Vec<String> = others.take(5).map(|it| told(step, it)).collect();
     others.reverse();
-    let mut words = text!(
-        "{client} got {answer} for “{ask}”. That fits no order in which each request takes effect once.",
-        "{client} 的请求“{ask}”得到了 {answer}。只要每个请求只生效一次，任何顺序都得不出这个结果。"
-    );
-    if !others.is_empty() {
-        *words.en.to_mut() += &format!(" The last other requests: {}.", others.join("; "));
-        *words.zh.to_mut() += &format!("最近的其他请求：{}。", others.join("；"));
-    }
-    Err(words)
+    Err(match sent.get(&ANSWERED_TWICE) {
+        Some(twice) => and(
+            words,
+            text!(
+                "One request got two different answers ({0}).",
+                "同一个请求得到过两个不同的回答（{0}）。",
+                twice.text
+            ),
+        ),
+        None if others.is_empty() => words,
+        None => and(
+            words,
+            Text::made(
+                format!("Other requests: {}.", others.join("; ")),
+                format!("其他请求：{}。", others.join("；")),
+            ),
+        ),
+    })
 }
 
 /// A request with its answer, in any language.
@@ -103,6 +152,7 @@ fn told(step: &Step<'_>, exchange: &Exchange) -> String {
 pub static UNIQUE: Rule = Rule {
     id: "unique",
     name: Text::new("No id twice", "编号不重复"),
+    headline: Text::new("An id was given out twice", "同一个编号发了两次"),
     claim: Text::new(
         "No two answers carry the same id.",
         "任何两次回答都不含相同的编号。",
@@ -150,6 +200,7 @@ fn values_read<'a>(step: &'a Step<'_>) -> Result<Option<(&'a Exchange, Vec<i64>)
 pub static NOT_INVENTED: Rule = Rule {
     id: "not-invented",
     name: Text::new("Nothing is invented", "不凭空捏造"),
+    headline: Text::new("A value was invented", "出现了捏造的值"),
     claim: Text::new(
         "A read gives only values that were broadcast.",
         "读到的值都是被广播过的。",
@@ -175,6 +226,7 @@ pub static NOT_INVENTED: Rule = Rule {
 pub static REACHES_ALL: Rule = Rule {
     id: "reaches-all",
     name: Text::new("Reaches all", "传到所有服务器"),
+    headline: Text::new("A value did not reach a server", "有的值没有传到"),
     claim: Text::new(
         "Every server has an acknowledged value 3 s after faults have ended.",
         "故障结束 3 秒后，每台服务器都有已确认的值。",
@@ -189,22 +241,33 @@ pub static REACHES_ALL: Rule = Rule {
                 && deadline.is_some_and(|at| at <= read.asked.0)
                 && !values.contains(&it.ask.value.into())
         };
-        match step.history.iter().find(is_missing) {
-            Some(missing) => Err(text!(
-                "S{0} lacks the value {1}, which S{2} acknowledged more than 3 s ago.",
-                "S{0} 缺少值 {1}，而 S{2} 在 3 秒多以前就确认了它。",
-                read.ask.server + 1,
-                missing.ask.value,
-                missing.ask.server + 1
-            )),
-            None => Ok(()),
-        }
+        let Some(missing) = step.history.iter().find(is_missing) else {
+            return Ok(());
+        };
+        let (server, value) = (NodeId(read.ask.server), missing.ask.value);
+        let (name, first) = (step.name(server), step.name(NodeId(missing.ask.server)));
+        let words = text!(
+            "{name} lacks the value {value}, which {first} acknowledged more than 3 s ago.",
+            "{name} 缺少值 {value}，而 {first} 在 3 秒多以前就确认了它。"
+        );
+        Err(match step.lost.get(&server) {
+            Some((from, at)) => and(
+                words,
+                text!(
+                    "A message from {0} to {name} was lost at {at}.",
+                    "{0} 发给 {name} 的一条消息在 {at} 丢失了。",
+                    step.name(*from)
+                ),
+            ),
+            None => words,
+        })
     },
 };
 
 pub static FALLS_SILENT: Rule = Rule {
     id: "falls-silent",
     name: Text::new("Falls silent", "最终安静下来"),
+    headline: Text::new("The servers did not fall silent", "服务器没有安静下来"),
     claim: Text::new(
         "Servers send each other nothing from 3 s after the last fault and the last broadcast.",
         "最后一次故障和广播过去 3 秒后，服务器之间不再发送消息。",
@@ -231,6 +294,7 @@ pub static FALLS_SILENT: Rule = Rule {
 pub static CONVERGES: Rule = Rule {
     id: "converges",
     name: Text::new("Ends at the right sum", "最终得到正确的和"),
+    headline: Text::new("A server ended at a wrong sum", "服务器最终的和不对"),
     claim: Text::new(
         "3 s after the last fault and the last add, all servers give the same sum, with every acknowledged add in it once.",
         "最后一次故障和累加过去 3 秒后，所有服务器给出相同的和，每次已确认的累加恰好计入一次。",
@@ -258,7 +322,7 @@ fn converges(sums: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
                 .for_each(|it| kit::add_once(&mut doubtful, it + amount)),
         }
     }
-    let server = engine::sim::NodeId(read.ask.server);
+    let server = NodeId(read.ask.server);
     let name = step.name(server);
     if !doubtful.iter().any(|more| certain + more == sum) {
         return Err(match doubtful.len() {

@@ -33,6 +33,8 @@ const MEMORY_MAX: usize = 2_000;
 pub struct Rule {
     pub id: &'static str,
     pub name: Text,
+    /// Says that it is violated.
+    pub headline: Text,
     pub claim: Text,
     /// Gives the words for a violation.
     judge: fn(&mut Memory, &Step<'_>) -> Result<(), Text>,
@@ -69,6 +71,15 @@ struct Step<'a> {
     ended: Option<&'a Exchange>,
     /// Since when the network has been sound, and enough nodes have been up. Zero if nothing has ever failed.
     calm_since: Option<Micros>,
+    /// For each server, the sender and the time of the last message to it that was lost.
+    lost: &'a BTreeMap<NodeId, (NodeId, Micros)>,
+}
+
+/// A text with a further sentence.
+fn and(mut text: Text, more: Text) -> Text {
+    *text.en.to_mut() += &format!(" {}", more.en);
+    *text.zh.to_mut() += &more.zh;
+    text
 }
 
 impl Step<'_> {
@@ -174,6 +185,9 @@ struct Judge {
     memory: Memory,
     history: Vec<Exchange>,
     calm_since: Option<Micros>,
+    /// These two only explain a violation.
+    lost: BTreeMap<NodeId, (NodeId, Micros)>,
+    restarted: Option<(NodeId, Micros)>,
 }
 
 impl core::hash::Hash for Judge {
@@ -189,6 +203,8 @@ impl Rule {
             memory: Memory::new(),
             history: Vec::new(),
             calm_since: Some(Micros::ZERO),
+            lost: BTreeMap::new(),
+            restarted: None,
         };
         Watch::always(self.id, self.name.clone(), self.claim.clone(), judge)
     }
@@ -219,6 +235,14 @@ impl Monitor<Workshop> for Judge {
                             (Some(moment), reply.as_deref().map(Rc::from));
                     }
                 }
+                What::Lost { from, to, .. } if world.protocol().is_server(*from) => {
+                    self.lost.insert(*to, (*from, record.at));
+                }
+                What::Booted { node }
+                    if record.cause.is_some() && world.protocol().is_server(*node) =>
+                {
+                    self.restarted = Some((*node, record.at));
+                }
                 _ => {}
             }
         }
@@ -231,12 +255,23 @@ impl Monitor<Workshop> for Judge {
             history: &self.history,
             ended: ended.map(|place| &self.history[place]),
             calm_since: self.calm_since,
+            lost: &self.lost,
         };
         // An act that the world refused leaves no record.
-        match records.is_empty() {
-            true => Signal::Quiet,
-            false => (self.rule.judge)(&mut self.memory, &step)
-                .map_or_else(Signal::Hit, |()| Signal::Quiet),
+        if records.is_empty() {
+            return Signal::Quiet;
+        }
+        match ((self.rule.judge)(&mut self.memory, &step), self.restarted) {
+            (Ok(()), _) => Signal::Quiet,
+            (Err(why), Some((node, at))) if self.rule.id != RUNS.id => {
+                let restart = text!(
+                    "{0} restarted at {at}, with nothing but its disk.",
+                    "{0} 在 {at} 重启过，只留下了磁盘上的内容。",
+                    step.name(node)
+                );
+                Signal::Hit(and(why, restart))
+            }
+            (Err(why), _) => Signal::Hit(why),
         }
     }
 }

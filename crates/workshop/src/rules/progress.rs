@@ -15,6 +15,7 @@ const ALONE_WITHIN: Micros = Micros::from_ms(300);
 pub static RUNS: Rule = Rule {
     id: "runs",
     name: Text::new("Runs without errors", "运行不出错"),
+    headline: Text::new("The program failed", "程序出错了"),
     claim: Text::new(
         "No handler raises an error or exceeds a limit.",
         "处理函数不抛出异常，也不超出限制。",
@@ -41,6 +42,7 @@ fn runs(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
 pub static ANSWERS: Rule = Rule {
     id: "answers",
     name: Text::new("Answers", "有问必答"),
+    headline: Text::new("A client got no answer", "客户端没有得到回答"),
     claim: Text::new(
         "Once faults have ended, a request is answered within 3 s.",
         "故障结束后，请求在 3 秒内得到回答。",
@@ -51,8 +53,9 @@ pub static ANSWERS: Rule = Rule {
 pub static ANSWERS_WITH_MAJORITY: Rule = Rule {
     id: "answers",
     name: Text::new("A majority suffices", "多数派即可"),
+    headline: Text::new("A client got no answer", "客户端没有得到回答"),
     claim: Text::new(
-        "On a sound network, requests are answered even while a minority is down.",
+        "On a healthy network, requests are answered even while a minority is down.",
         "网络正常时，即使少数服务器宕机，请求也能得到回答。",
     ),
     judge: answers,
@@ -64,7 +67,7 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
     };
     let overdue = |client: NodeId, ask, waited: Micros| {
         text!(
-            "{0} has waited {waited} on a sound network, and has no answer to “{ask}”.",
+            "{0} has waited {waited} on a healthy network, and has no answer to “{ask}”.",
             "网络正常，但 {0} 等了 {waited}，请求“{ask}”仍没有得到回答。",
             step.name(client)
         )
@@ -94,6 +97,7 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
 pub static ANSWERS_ALONE: Rule = Rule {
     id: "answers-alone",
     name: Text::new("Answers when cut off", "断网也能回答"),
+    headline: Text::new("A server did not answer", "服务器没有回答"),
     claim: Text::new(
         "A server answers within 300 ms, even if it can reach no other server.",
         "即使联系不上其他服务器，服务器也在 300 毫秒内回答。",

@@ -106,6 +106,8 @@ const SLIPS: &[Case<'static>] = &[
     ("x = 1\n  y = 2", Some(2), "by four spaces"),
     ("def on_start(): # a\n\nx = 1", Some(3), "must be indented"),
     ("if me == 1\n    pass", Some(1), "needs a colon"),
+    ("set_timer((1, 2), 5)", Some(1), "Write it as a text"),
+    ("send('1', 'a')", Some(1), "Use int()"),
     ("if me = 1: pass", Some(1), "Compare with =="),
     ("match me:\n    case 1: pass", Some(1), "has no match"),
     ("x = [*nodes]", Some(1), "has no [*a]"),
@@ -162,4 +164,23 @@ fn what_was_printed_before_an_error_is_shown_and_nothing_is_sent() {
     let why = violation(&*run).unwrap().1;
     assert_eq!(why.en, "S1, line 3: ZeroDivisionError: divide by zero");
     assert!(!look_at(&*run).contains("sends"));
+}
+
+#[test]
+fn a_misspelt_handler_is_named_and_a_helper_is_not() {
+    assert_fail(&[(
+        "x = 1\ndef on_strat(): pass",
+        Some(2),
+        "Did you mean on_start?",
+    )]);
+    for source in [
+        "def on_store(): pass\non_store()",
+        "def on_store(): pass\nglobals()['on_' + 'store']()",
+        "def on_start(): pass\ndef on_strat(): pass",
+    ] {
+        assert!(
+            violation(&*play("exactly-once", source, &[], 0)).is_none(),
+            "{source}"
+        );
+    }
 }

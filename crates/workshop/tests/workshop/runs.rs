@@ -150,3 +150,28 @@ fn a_scenario_keeps_all_acts_but_those_on_messages() {
     run.inject(drop).unwrap();
     assert_eq!(Scenario::of(&*run), (whole, true));
 }
+
+#[test]
+fn a_failure_names_what_led_to_it() {
+    let why = |id: &str, source: &str| {
+        let report = netsplit_workshop::check(&checker(id, source), 0..50, &mut |_| ()).unwrap();
+        report.failure.unwrap().why.en
+    };
+    for (id, words) in [
+        (
+            "exactly-once",
+            "would have fitted. One request got two different answers",
+        ),
+        ("unique-ids", "with nothing but its disk"),
+        ("broadcast", "was lost at"),
+    ] {
+        let why = why(id, assignment(id).starter);
+        assert!(why.contains(words), "{why}");
+    }
+    let wrong = why("exactly-once", "def on_request(req): reply(req, -1)");
+    let amount = wrong.split(['“', '”', ' ']).nth(6).unwrap();
+    assert!(
+        wrong.ends_with(&format!("add {amount}”. {amount} would have fitted.")),
+        "{wrong}"
+    );
+}
