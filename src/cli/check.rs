@@ -53,7 +53,7 @@ pub(super) fn check(
         return Ok(Outcome::Held);
     };
     let (source, seeds) = (source(file)?, args.seeds.range());
-    let interpreter = Interpreter::load(site)?;
+    let interpreter = Interpreter::load(site).map_err(Failure::Input)?;
     let count = seeds.end - seeds.start;
     let bar = progress(assignment.id, count);
     let done = interpreter.check(assignment, &source, &seeds, &|_| bar.inc(1));

@@ -31,13 +31,14 @@ pub(super) fn grade(
     let (syllabus, book) = (marks::syllabus(args)?, marks::gradebook(args)?);
     let (pile, is_whole) = read(&args.files, &syllabus.assignments)?;
     let mut programs = Programs::new(site, args.seeds.range());
-    let (checked, is_over) = replay(&pile, &mut programs)?;
-    for name in &programs.unchecked {
-        let why = code::unavailable(lang());
-        warn(&say!("{name}: {why}", "{name}：{why}"));
-    }
+    let (checked, is_over) = replay(&pile, &mut programs);
+    let losses = code::losses(&checked, lang());
+    losses.iter().for_each(|words| warn(words));
     let has_programs = checked.iter().any(Checked::is_program);
-    if has_programs {
+    if checked
+        .iter()
+        .any(|it| it.is_program() && !it.is_unchecked())
+    {
         let conditions = code::conditions(&args.seeds.range(), lang());
         warn(&say!(
             "programs were checked with {conditions}",
@@ -79,14 +80,14 @@ pub(super) fn grade(
             }
         }
     }
-    Ok(match is_whole && programs.unchecked.is_empty() {
+    Ok(match is_whole && losses.is_empty() {
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })
 }
 
 /// The results of the hand-ins, and whether those are all: the user can interrupt.
-fn replay(pile: &Pile, programs: &mut Programs<'_>) -> Result<(Vec<Checked>, bool), Failure> {
+fn replay(pile: &Pile, programs: &mut Programs<'_>) -> (Vec<Checked>, bool) {
     let checker = Checker::new(lessons::find, &lessons::stored_links(), lang());
     let bar = progress(say!("submissions", "提交"), pile.hand_ins.len() as u64);
     let (mut checked, mut done) = (Vec::with_capacity(pile.hand_ins.len()), 0);
@@ -100,7 +101,7 @@ fn replay(pile: &Pile, programs: &mut Programs<'_>) -> Result<(Vec<Checked>, boo
         for (hand_in, result) in block.iter().zip(results) {
             match result {
                 Ok(runs) => checked.extend(runs),
-                Err(code) => match programs.check(hand_in, &code, &bar)? {
+                Err(code) => match programs.check(hand_in, &code, &bar) {
                     Some(program) => checked.push(program),
                     None => break 'blocks,
                 },
@@ -118,7 +119,7 @@ fn replay(pile: &Pile, programs: &mut Programs<'_>) -> Result<(Vec<Checked>, boo
             pile.hand_ins.len()
         ));
     }
-    Ok((checked, done == pile.hand_ins.len()))
+    (checked, done == pile.hand_ins.len())
 }
 
 /// The submissions from all files, and whether nobody's work can be missing. An error in one of several files is

@@ -1,17 +1,19 @@
 //! Python for `check` and `grade`: where its module comes from, and a check on all cores.
 
 use super::words::{io_words, say};
-use super::{Failure, input, interrupt, warn};
+use super::{input, interrupt, serve, warn};
 use python::{Module, ModuleError, Python};
 use std::cell::OnceCell;
+use std::ffi::OsString;
 use std::io::{self, Cursor, IsTerminal, Read};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::{env, fs};
 use workshop::{Assignment, Checker, Program, Report};
 use zip::ZipArchive;
 
-/// Names the file of the module, for a program that carries no site and has left its checkout.
+/// Names the file of the module, in place of all that is looked for.
 const VARIABLE: &str = "NETSPLIT_PYTHON";
 /// Many times the size of the module.
 const MODULE_BYTES_MAX: u64 = 16 << 20;
@@ -25,31 +27,23 @@ pub(super) struct Interpreter(Module);
 
 impl Interpreter {
     /// Loads the module. `site` is the ZIP of the site, if the executable carries one.
-    pub fn load(site: Option<&[u8]>) -> Result<Self, Failure> {
-        let named = std::env::var_os(VARIABLE).filter(|path| !path.is_empty());
-        let (name, bytes) = match (named, site) {
-            (None, Some(zip)) => (
-                say!("the site in this program", "本程序内置的网站"),
+    pub fn load(site: Option<&[u8]>) -> Result<Self, String> {
+        let named = env::var_os(VARIABLE).filter(|path| !path.is_empty());
+        let module = match (named, site) {
+            (Some(path), _) => in_file(Path::new(&path)),
+            (None, Some(zip)) => compiled(
+                &say!("the site in this program", "本程序内置的网站"),
                 carried(zip),
             ),
-            (named, _) => {
-                let made = Path::new(env!("CARGO_MANIFEST_DIR")).join(Module::PATH);
-                let path = named.map_or(made, PathBuf::from);
-                let bytes = input::bytes(&path, MODULE_BYTES_MAX);
-                (path.display().to_string(), bytes)
-            }
+            (None, None) => built(Path::new(env!("CARGO_MANIFEST_DIR")), |it| env::var_os(it)),
         };
-        let module = bytes.map_err(|error| io_words(&error)).and_then(|bytes| {
-            Module::new(&bytes).map_err(|error| match error {
-                ModuleError::Refused(why) => why,
-                _ => say!("it is not the one of this version", "它不属于这个版本"),
-            })
-        });
         let module = module.map_err(|why| {
-            Failure::Input(say!(
-                "Python cannot be loaded from {name}: {why}; `cargo xtask workshop` makes it, and {VARIABLE} can name its file",
-                "无法从 {name} 加载 Python：{why}；请运行 `cargo xtask workshop` 生成它，也可以用 {VARIABLE} 指定它的文件"
-            ))
+            say!(
+                "{why}; after `cargo install`, run `netsplit serve` once, which builds it with the site; \
+                 in a checkout, `cargo xtask workshop` makes it; {VARIABLE} can name its file",
+                "{why}；用 `cargo install` 安装后，请运行一次 `netsplit serve`，它会连同网站一起构建 Python；\
+                 在源代码目录中，可运行 `cargo xtask workshop` 生成它；也可以用 {VARIABLE} 指定它的文件"
+            )
         })?;
         if !Module::IS_COMPILED && io::stderr().is_terminal() {
             warn(&say!(
@@ -116,10 +110,61 @@ impl Interpreter {
     }
 }
 
+/// The module in the bytes from the place of this name.
+fn compiled(name: &str, bytes: io::Result<Vec<u8>>) -> Result<Module, String> {
+    let module = bytes.map_err(|error| io_words(&error)).and_then(|bytes| {
+        Module::new(&bytes).map_err(|error| match error {
+            ModuleError::Refused(why) => why,
+            _ => say!("it is not the one of this version", "它不属于这个版本"),
+        })
+    });
+    module.map_err(|why| {
+        say!(
+            "Python cannot be loaded from {name}: {why}",
+            "无法从 {name} 加载 Python：{why}"
+        )
+    })
+}
+
+fn in_file(path: &Path) -> Result<Module, String> {
+    let bytes = input::bytes(path, MODULE_BYTES_MAX);
+    compiled(&path.display().to_string(), bytes)
+}
+
+/// This version's module, from the checkout or from a site that `netsplit serve` has built.
+fn built(checkout: &Path, variable: impl Fn(&str) -> Option<OsString>) -> Result<Module, String> {
+    let sites = [vec![checkout.join("dist")], serve::all_sites(variable)].concat();
+    let made = Some(checkout.join(Module::PATH)).filter(|path| path.exists());
+    let mut refusal = None;
+    for path in made
+        .into_iter()
+        .chain(sites.iter().flat_map(|it| modules(it)))
+    {
+        match in_file(&path) {
+            Ok(module) => return Ok(module),
+            Err(why) => refusal = refusal.or(Some(why)),
+        }
+    }
+    Err(refusal.unwrap_or_else(|| say!("Python is not built yet", "Python 尚未构建")))
+}
+
+/// The files of modules in the folder of a site.
+fn modules(site: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(site.join("workshop")).into_iter().flatten();
+    let own = entries
+        .flatten()
+        .filter(|it| is_module(&it.file_name().to_string_lossy()));
+    own.map(|entry| entry.path()).collect()
+}
+
+fn is_module(name: &str) -> bool {
+    name.starts_with("python-") && name.ends_with(".wasm")
+}
+
 /// The module in the ZIP of a site.
 fn carried(zip: &[u8]) -> io::Result<Vec<u8>> {
     let mut archive = ZipArchive::new(Cursor::new(zip))?;
-    let is_it = |name: &&str| name.starts_with("workshop/python-") && name.ends_with(".wasm");
+    let is_it = |name: &&str| name.strip_prefix("workshop/").is_some_and(is_module);
     let name = archive.file_names().find(is_it).map(str::to_owned);
     let file = archive.by_name(&name.ok_or(io::ErrorKind::NotFound)?)?;
     let mut bytes = Vec::new();
@@ -132,6 +177,27 @@ mod tests {
     use super::*;
     use std::io::Write;
     use zip::{ZipWriter, write::SimpleFileOptions};
+
+    #[test]
+    fn the_module_is_found_in_a_built_site_past_those_of_other_versions() {
+        let module = fs::read(Module::PATH).unwrap();
+        for site in ["checkout/dist", "netsplit/site-1-2"] {
+            let top = tempfile::TempDir::new().unwrap();
+            let write = |path: &str, bytes: &[u8]| {
+                let path = top.path().join(path);
+                fs::create_dir_all(path.parent().unwrap()).unwrap();
+                fs::write(path, bytes).unwrap();
+            };
+            let variable = |name: &str| (name == "XDG_CACHE_HOME").then(|| top.path().into());
+            let is_found = || built(&top.path().join("checkout"), variable).is_ok();
+            assert!(!is_found());
+            write(&format!("checkout/{}", Module::PATH), b"older");
+            write("netsplit/site-0-0/workshop/python-0.wasm", b"older");
+            assert!(!is_found());
+            write(&format!("{site}/workshop/python-1.wasm"), &module);
+            assert!(is_found(), "{site}");
+        }
+    }
 
     #[test]
     fn the_module_is_found_among_the_files_of_a_site() {

@@ -1,8 +1,8 @@
 //! `netsplit grade`: the hand-ins that are programs.
 
 use super::interpreter::Interpreter;
+use super::interrupt;
 use super::words::{lang, say};
-use super::{Failure, interrupt};
 use crate::homework::check::Checked;
 use crate::homework::code::{Code, Judge};
 use crate::homework::intake::HandIn;
@@ -13,10 +13,8 @@ use std::ops::Range;
 pub(super) struct Programs<'a> {
     site: Option<&'a [u8]>,
     seeds: Range<u64>,
-    interpreter: Option<Interpreter>,
+    interpreter: Option<Result<Interpreter, String>>,
     judge: Judge,
-    /// Whose programs the host failed to check.
-    pub unchecked: Vec<String>,
 }
 
 impl<'a> Programs<'a> {
@@ -26,23 +24,18 @@ impl<'a> Programs<'a> {
             judge: Judge::new(seeds.clone(), lang()),
             seeds,
             interpreter: None,
-            unchecked: Vec::new(),
         }
     }
 
     /// The result of a hand-in; `None` after a Ctrl-C, since fewer runs are no verdict.
-    pub fn check(
-        &mut self,
-        hand_in: &HandIn,
-        code: &Code,
-        bar: &ProgressBar,
-    ) -> Result<Option<Checked>, Failure> {
+    pub fn check(&mut self, hand_in: &HandIn, code: &Code, bar: &ProgressBar) -> Option<Checked> {
         if let Some(checked) = self.judge.known(hand_in, code) {
-            return Ok(Some(checked));
+            return Some(checked);
         }
-        let interpreter = match &mut self.interpreter {
-            Some(interpreter) => interpreter,
-            none => none.insert(bar.suspend(|| Interpreter::load(self.site))?),
+        let load = || bar.suspend(|| Interpreter::load(self.site));
+        let interpreter = match self.interpreter.get_or_insert_with(load) {
+            Ok(interpreter) => interpreter,
+            Err(why) => return Some(self.judge.without_python(hand_in, code, why)),
         };
         let (id, count) = (code.assignment.id, self.seeds.end - self.seeds.start);
         let on_run = |runs| {
@@ -54,13 +47,10 @@ impl<'a> Programs<'a> {
         let before = bar.message();
         let done = interpreter.check(code.assignment, &code.source, &self.seeds, &on_run);
         bar.set_message(before);
-        Ok(match done {
+        match done {
             _ if interrupt::is_asked() => None,
             Some((program, report)) => Some(self.judge.enter(hand_in, code, &program, &report)),
-            None => {
-                self.unchecked.push(hand_in.row.cells[0].clone());
-                Some(self.judge.unchecked(hand_in, code))
-            }
-        })
+            None => Some(self.judge.unchecked(hand_in, code)),
+        }
     }
 }

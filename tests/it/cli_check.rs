@@ -178,6 +178,7 @@ fn a_missing_or_outdated_interpreter_names_the_command_that_makes_it() {
         let output = fed(program().args(args).env("NETSPLIT_PYTHON", file), b"");
         assert_refused(&output, &args, why);
         assert_refused(&output, &args, "`cargo xtask workshop` makes it");
+        assert_refused(&output, &args, "run `netsplit serve` once");
     }
 }
 

@@ -32,6 +32,7 @@ pub struct Checked {
     pub(crate) print: Option<u64>,
     pub(crate) is_sites: bool,
     pub(crate) is_program: bool,
+    pub(crate) is_unchecked: bool,
     pub(crate) property: Option<String>,
 }
 
@@ -39,6 +40,11 @@ impl Checked {
     /// Whether a program was handed in, and not a run: see [`crate::code`].
     pub const fn is_program(&self) -> bool {
         self.is_program
+    }
+
+    /// Whether it is a program that this machine could not check, so that it may deserve the point that it lacks.
+    pub const fn is_unchecked(&self) -> bool {
+        self.is_unchecked
     }
 
     /// The property that the program violates.
@@ -100,6 +106,7 @@ impl Checker {
             print: None,
             is_sites: false,
             is_program: false,
+            is_unchecked: false,
             property: None,
         };
         let Some(run) = run else {

@@ -8,9 +8,9 @@ use core::ops::Range;
 use engine::i18n::{Lang, say};
 use kit::session::words::link_value;
 use kit::session::{LinkError, lesson_of, split_link};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use workshop::{Assignment, CodeLink, ID, Program, Report, Scenario, SourceError, clean_source};
-use xxhash_rust::xxh64::{Xxh64, xxh64};
+use xxhash_rust::xxh64::Xxh64;
 
 /// The program in a file, in whatever encoding and with whatever line ends it was saved.
 pub fn source(bytes: &[u8]) -> Result<String, SourceError> {
@@ -45,6 +45,20 @@ pub fn unavailable(lang: Lang) -> String {
         "the program was not checked: Python ran out of memory or stack on this machine; try again, or elsewhere",
         "程序未能检查：Python 在这台机器上耗尽了内存或栈；请重试，或换一台机器"
     )
+}
+
+/// Whose programs were not checked: a line for each reason.
+pub fn losses(checked: &[Checked], lang: Lang) -> Vec<String> {
+    let mut names = BTreeMap::<&str, BTreeSet<&str>>::new();
+    for one in checked.iter().filter(|one| one.is_unchecked) {
+        let names = names.entry(&one.grade.why).or_default();
+        names.insert(&one.grade.name);
+    }
+    let line = |(why, names): (&str, BTreeSet<&str>)| {
+        let names = Vec::from_iter(names).join(lang.pick(", ", "、"));
+        say!(lang, "{names}: {why}", "{names}：{why}")
+    };
+    names.into_iter().map(line).collect()
 }
 
 /// A program that was handed in.
@@ -89,8 +103,17 @@ impl Code {
         })
     }
 
-    fn key(&self) -> (&'static str, u64) {
-        (self.assignment.id, xxh64(self.source.as_bytes(), 0))
+    fn key(&self) -> (&'static str, String) {
+        (self.assignment.id, self.source.clone())
+    }
+
+    fn unchecked(&self, hand_in: &HandIn, why: String) -> Checked {
+        Checked {
+            is_unchecked: true,
+            // In the marks, a note on copying would take the place of the reason.
+            print: None,
+            ..self.unsolved(hand_in, why)
+        }
     }
 
     /// Its row before there is a verdict.
@@ -114,6 +137,7 @@ impl Code {
             print: own.filter(|own| ![print(self.assignment.starter), print("")].contains(own)),
             is_sites: false,
             is_program: true,
+            is_unchecked: false,
             property: None,
         }
     }
@@ -135,7 +159,8 @@ fn print(source: &str) -> u64 {
 pub struct Judge {
     seeds: Range<u64>,
     lang: Lang,
-    known: BTreeMap<(&'static str, u64), Checked>,
+    /// By assignment and whole source: a student could match the hash of a program that passes.
+    known: BTreeMap<(&'static str, String), Checked>,
 }
 
 impl Judge {
@@ -194,6 +219,40 @@ impl Judge {
 
     /// The row of a hand-in that the host failed to check.
     pub fn unchecked(&self, hand_in: &HandIn, code: &Code) -> Checked {
-        code.unsolved(hand_in, unavailable(self.lang))
+        code.unchecked(hand_in, unavailable(self.lang))
+    }
+
+    /// The row of a hand-in for which there is no interpreter. `why` says what to do about that.
+    pub fn without_python(&self, hand_in: &HandIn, code: &Code, why: &str) -> Checked {
+        let why = say!(
+            self.lang,
+            "the program was not checked: {why}",
+            "程序未能检查：{why}"
+        );
+        code.unchecked(hand_in, why)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::intake::Intake;
+
+    #[test]
+    fn what_the_host_failed_to_check_is_a_loss_and_a_refused_file_is_none() {
+        let mut intake = Intake::new(&[], Lang::En);
+        for (name, text) in [("ada", "pass"), ("bo", "pass"), ("cy", "\0")] {
+            let path = format!("{name}/raft.py");
+            intake.add(&path, text.as_bytes()).unwrap();
+        }
+        let judge = Judge::new(0..1, Lang::En);
+        let row = |hand_in: &HandIn| {
+            let code = Code::of(hand_in, Lang::En).unwrap();
+            let known = judge.known(hand_in, &code);
+            known.unwrap_or_else(|| judge.unchecked(hand_in, &code))
+        };
+        let rows: Vec<Checked> = intake.finish().hand_ins.iter().map(row).collect();
+        let expect = format!("ada, bo: {}", unavailable(Lang::En));
+        assert_eq!(losses(&rows, Lang::En), [expect]);
     }
 }

@@ -41,6 +41,13 @@ pub(super) fn site() -> Result<PathBuf, String> {
     cache.site(source, |copy| cache.run_xtask(copy))
 }
 
+/// The sites that any version has built. Nothing is built for this.
+pub(in crate::cli) fn all_sites(variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
+    let prefix = "site-".to_owned();
+    let cache = folder(env::consts::OS, variable).map(|folder| Cache { folder, prefix });
+    cache.iter().flat_map(Cache::sites).collect()
+}
+
 /// Netsplit's cache on a system, named as in `env::consts::OS`, with these environment variables.
 fn folder(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> {
     let path = |name| {

@@ -16,6 +16,8 @@ use super::args::ServeArgs;
 use super::output::{Output, is_coloured};
 use super::words::say;
 use super::{Failure, Outcome};
+pub(super) use cache::all_sites;
+
 use address::Address;
 use serde_json::json;
 use server::Server;

@@ -2,7 +2,7 @@
 
 use super::files::{self, chooser, listed};
 use super::results::{Graded, Results};
-use super::work::{self, News};
+use super::work::{self, Host, News};
 use crate::homework::check::Checked;
 use crate::homework::intake::Pile;
 use crate::homework::syllabus::Syllabus;
@@ -18,8 +18,6 @@ use yew::prelude::*;
 
 /// More notes than these are folded.
 const NOTES_SHOWN: usize = 5;
-/// How long the page grades between two frames when it has no thread, in milliseconds.
-const SLICE_MS: f64 = 30.0;
 
 /// The highest first seed, and the most runs of a program.
 const FIRST_SEED_MAX: u64 = 1_000_000_000;
@@ -97,8 +95,8 @@ impl Component for Grading {
             Msg::Alone(round) if round == self.round.get() => self.work_alone(ctx),
             Msg::Failed(round) if round == self.round.get() => {
                 let words = ctx.props().lang.pick(
-                    "Python could not be loaded, so nothing was graded. Reload the page, and try again.",
-                    "未能加载 Python，因此没有评分。请刷新页面后重试。",
+                    "A lesson could not be loaded, so nothing was graded. Reload the page, and try again.",
+                    "未能加载所需的课程，因此没有评分。请刷新页面后重试。",
                 );
                 self.notes.insert(0, (true, words.to_owned()));
                 self.counts = None;
@@ -207,8 +205,7 @@ impl Grading {
                 link.send_message(Msg::News(round, news));
                 present.get() == round
             };
-            // The page has every lesson already, so only Python can be missing.
-            if !work::grade(&order, SLICE_MS, &post).await {
+            if !work::grade(&order, Host::Page, &post).await {
                 link.send_message(Msg::Failed(round));
             }
         });

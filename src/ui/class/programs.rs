@@ -10,8 +10,8 @@ use workshop::{Checker, Program, Report};
 
 /// Why a hand-in has no result.
 pub enum Halt {
-    /// The interpreter did not come.
-    NoPython,
+    /// The interpreter did not come. This is its row, if there is nowhere else to try.
+    NoPython(Box<Checked>),
     /// Nobody waits for it any more.
     Unwanted,
 }
@@ -20,7 +20,9 @@ pub enum Halt {
 pub struct Programs {
     seeds: Range<u64>,
     python: Option<Python>,
+    is_fetched: bool,
     judge: Judge,
+    lang: Lang,
 }
 
 impl Programs {
@@ -28,7 +30,9 @@ impl Programs {
         Self {
             judge: Judge::new(seeds.clone(), lang),
             seeds,
+            lang,
             python: None,
+            is_fetched: false,
         }
     }
 
@@ -42,12 +46,20 @@ impl Programs {
         if let Some(checked) = self.judge.known(hand_in, code) {
             return Ok(checked);
         }
-        if self.python.is_none() {
+        if !std::mem::replace(&mut self.is_fetched, true) {
             self.python = crate::ui::python::start().await;
         }
-        let python = self.python.as_ref();
-        let program = python.and_then(|python| Program::new(python, &code.source).ok());
-        let program = program.ok_or(Halt::NoPython)?;
+        let Some(python) = &self.python else {
+            let why = self.lang.pick(
+                "Python could not be loaded; reload the page, and try again",
+                "未能加载 Python；请刷新页面后重试",
+            );
+            let row = self.judge.without_python(hand_in, code, why);
+            return Err(Halt::NoPython(Box::new(row)));
+        };
+        let Ok(program) = Program::new(python, &code.source) else {
+            return Ok(self.judge.unchecked(hand_in, code));
+        };
         let checker = Checker::new(code.assignment, program.clone());
         let Ok(calm) = checker.calm() else {
             return Ok(self.judge.unchecked(hand_in, code));

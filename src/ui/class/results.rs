@@ -3,7 +3,7 @@
 use super::files::{self, chooser, save};
 use super::tables::{HandIns, MarksTable, Shown, task_title};
 use crate::homework::check::Checked;
-use crate::homework::code::conditions;
+use crate::homework::code::{conditions, losses};
 use crate::homework::gradebook::Gradebook;
 use crate::homework::intake::Pile;
 use crate::homework::marks::Marks;
@@ -109,15 +109,19 @@ pub fn Results(props: &Props) -> Html {
     }
 }
 
-/// What the verdicts on programs depend on, if there are any.
+/// The programs that were not checked, and what the verdicts on the others depend on.
 fn programs(graded: &Graded, lang: Lang) -> Html {
     let conditions = conditions(&graded.seeds, lang);
+    let loss = |words: String| html! { <p class="notice notice--bad" role="alert" data-role="unchecked">{ words }</p> };
     html! {
-        if graded.checked.iter().any(Checked::is_program) {
-            <p class="quiet" data-role="conditions">
-                { say!(lang, "Programs were checked with {conditions}.", "检查程序时使用：{conditions}。") }
-            </p>
-        }
+        <>
+            { for losses(&graded.checked, lang).into_iter().map(loss) }
+            if graded.checked.iter().any(|it| it.is_program() && !it.is_unchecked()) {
+                <p class="quiet" data-role="conditions">
+                    { say!(lang, "Programs were checked with {conditions}.", "检查程序时使用：{conditions}。") }
+                </p>
+            }
+        </>
     }
 }
 

@@ -36,13 +36,31 @@ pub enum News {
     Checked(usize, Vec<Checked>, Option<u64>),
 }
 
-pub async fn in_thread(order: Vec<u8>, post: super::Post) -> bool {
-    let post = |news| postcard::to_allocvec(&news).map(post).is_ok();
-    grade(&order, 200.0, &post).await
+/// Where the work is done.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Host {
+    /// What fails here is tried again in the page.
+    Thread,
+    Page,
 }
 
-/// Carries out an order, with news at this interval, for as long as `post` wants them. False if it cannot.
-pub async fn grade(order: &[u8], every_ms: f64, post: &dyn Fn(News) -> bool) -> bool {
+impl Host {
+    /// How long it grades between two pieces of news, in milliseconds. The page draws no frame meanwhile.
+    const fn slice_ms(self) -> f64 {
+        match self {
+            Self::Thread => 200.0,
+            Self::Page => 30.0,
+        }
+    }
+}
+
+pub async fn in_thread(order: Vec<u8>, post: super::Post) -> bool {
+    let post = |news| postcard::to_allocvec(&news).map(post).is_ok();
+    grade(&order, Host::Thread, &post).await
+}
+
+/// Carries out an order, for as long as `post` wants news. False if it cannot.
+pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> bool {
     let Ok((order, mut bytes)) = postcard::take_from_bytes::<Order>(order) else {
         return false;
     };
@@ -58,6 +76,7 @@ pub async fn grade(order: &[u8], every_ms: f64, post: &dyn Fn(News) -> bool) -> 
     post(News::Read(pile, hand_ins.len(), refused));
     let checker = Checker::new(chunks::entry, &lessons::stored_links(), lang);
     let mut programs = Programs::new(order.seeds, lang);
+    let every_ms = host.slice_ms();
     let mut pace = Pace {
         post,
         every_ms,
@@ -77,7 +96,8 @@ pub async fn grade(order: &[u8], every_ms: f64, post: &dyn Fn(News) -> bool) -> 
             match programs.check(hand_in, &code, on_run).await {
                 Ok(checked) => pace.checked.push(checked),
                 Err(Halt::Unwanted) => return true,
-                Err(Halt::NoPython) => return false,
+                Err(Halt::NoPython(_)) if host == Host::Thread => return false,
+                Err(Halt::NoPython(row)) => pace.checked.push(*row),
             }
         } else {
             pace.checked.extend(checker.check(hand_in));

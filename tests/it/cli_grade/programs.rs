@@ -2,7 +2,7 @@
 
 use super::given::zipped;
 use super::{folder, grade, solution};
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{fed, program, text};
 use crate::common::programs::{checked, reference, starter};
 use netsplit::homework::Solved;
 use netsplit::homework::file::{self, Homework, Refusal};
@@ -108,7 +108,7 @@ fn the_assignment_is_in_the_name_or_the_first_line_and_never_guessed() {
     let class = folder(
         "programs",
         &[
-            ("ada/election.py", "# netsplit: raft\n("),
+            ("ada/election.py", "("),
             ("ada/raft.py", "("),
             ("bo_1234_cheap-broadcast-1.py", "("),
             ("cy.py", "\u{feff}# netsplit: commit\r\n("),
@@ -118,25 +118,27 @@ fn the_assignment_is_in_the_name_or_the_first_line_and_never_guessed() {
         ],
     );
     let (report, said, status) = graded(&[&class], b"");
-    let found: Vec<String> = rows(&report)
-        .iter()
-        .map(|row| row.replace(&class, ""))
-        .collect();
     let expect = [
-        "/ada workshop/election!",
-        "/ada workshop/raft!",
-        "/bo_1234_cheap-broadcast-1.py workshop/cheap-broadcast!",
-        "/cy.py workshop/commit!",
+        "ada workshop/election!",
+        "ada workshop/raft!",
+        "bo_1234 workshop/cheap-broadcast!",
+        "cy workshop/commit!",
         "Di workshop/paxos!",
     ];
-    assert_eq!((found, status), (expect.map(str::to_owned).into(), Some(2)));
+    assert_eq!(rows(&report), expect);
+    assert_eq!(status, Some(2));
     assert!(
         said.contains("ed.py: skipped: it is not clear which assignment"),
         "{said}"
     );
     // A first line that names another assignment outweighs the only one that is set.
     let (report, said, _) = graded(&[&class, "--course", "py=counter&l=&v=1"], b"");
-    assert!(rows(&report)[5].ends_with("ed.py workshop/counter!"));
+    assert_eq!(rows(&report)[3], "cy workshop/commit!");
+    assert!(
+        said.contains("cy.py: its first line names `commit`"),
+        "{said}"
+    );
+    assert_eq!(rows(&report)[5], "ed workshop/counter!");
     assert!(said.contains("fay.py: skipped"), "{said}");
 }
 
@@ -191,16 +193,9 @@ fn of_a_link_only_the_source_counts() {
 #[test]
 fn the_interpreter_is_needed_only_for_code() {
     let args = ["grade", "-", "--json"];
-    let without = |file: &str| {
-        fed(
-            program().args(args).env("NETSPLIT_PYTHON", "none"),
-            file.as_bytes(),
-        )
-    };
-    let output = without(&format!(
-        "Ada,raft/two-terms,{}",
-        solution("raft", "two-terms")
-    ));
+    let without = |file: &[u8]| fed(program().args(args).env("NETSPLIT_PYTHON", "none"), file);
+    let list = format!("Ada,raft/two-terms,{}", solution("raft", "two-terms"));
+    let output = without(list.as_bytes());
     assert_eq!(output.status.code(), Some(0));
     for new in ["programs", "property", "link"] {
         assert!(
@@ -208,5 +203,93 @@ fn the_interpreter_is_needed_only_for_code() {
             "{new}"
         );
     }
-    assert_refused(&without("# netsplit: raft"), &args, "cargo xtask workshop");
+    let download = zipped(&[("bo_raft.py", b"pass"), ("list.csv", list.as_bytes())]);
+    let output = without(&download);
+    let (report, said) = (serde_json::from_slice(&output.stdout), text(&output.stderr));
+    let report: Value = report.expect(said);
+    assert_eq!(rows(&report), ["bo workshop/raft!", "Ada raft/two-terms"]);
+    let why = report["submissions"][0]["why"].as_str().unwrap();
+    assert!(why.starts_with("the program was not checked: Python cannot be loaded"));
+    assert!(said.contains(&format!("bo: {why}")), "{said}");
+    assert!(!said.contains("programs were checked"), "{said}");
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+fn a_heading_does_not_make_a_program_of_a_text() {
+    let run = solution("raft", "two-terms");
+    let [ada, bo] = [("Netsplit: Raft", "Ada"), ("netsplit: raft", "Bo")]
+        .map(|(head, name)| format!("# {head}\n\n{name},raft/two-terms,{run}\n"));
+    let download = zipped(&[
+        ("ada.md", ada.as_bytes()),
+        ("bo.md", bo.as_bytes()),
+        ("cy.md", b"# Netsplit: Raft\n\nTo follow."),
+        ("di.txt", b"# netsplit: raft\r\n("),
+    ]);
+    let (report, said, _) = graded(&["-"], &download);
+    let expect = [
+        "Ada raft/two-terms",
+        "Bo raft/two-terms",
+        "di workshop/raft!",
+    ];
+    assert_eq!(rows(&report), expect);
+    assert!(said.contains("cy.md: skipped"), "{said}");
+}
+
+#[test]
+fn the_first_line_outweighs_the_name_which_counts_only_for_what_is_set() {
+    let download = zipped(&[
+        ("cy/counter.py", b"# netsplit: exactly-once\n("),
+        ("di/counter.py", b"("),
+    ]);
+    for (course, of_di) in [
+        ("py=exactly-once&l=&v=1", "di workshop/exactly-once!"),
+        ("py=exactly-once,counter&l=&v=1", "di workshop/counter!"),
+    ] {
+        let (report, ..) = graded(&["-", "--course", course], &download);
+        assert_eq!(rows(&report), ["cy workshop/exactly-once!", of_di]);
+    }
+}
+
+#[test]
+fn the_files_in_a_folder_are_one_students() {
+    let good = reference("exactly-once");
+    let files = [
+        ("ada/node.py", ")"),
+        ("ada/my_raft.py", ")"),
+        ("bob/exactly-once.py", "("),
+        ("bob/exactly-once (1).py", &good),
+        ("bob/exactly-once-1.py", "("),
+    ];
+    let (class, course) = (folder("programs-owners", &files), "py=exactly-once&l=&v=1");
+    let output = grade(
+        &[&class, "--course", course, "--seeds", SEEDS, "--marks"],
+        b"",
+    );
+    let expect = "\u{feff}name,id,workshop/exactly-once,total,notes\nada,,0,0,\nbob,,1,1,\n";
+    assert_eq!(text(&output.stdout), expect);
+    let said = text(&output.stderr);
+    assert_eq!(
+        said.matches("a further program of bob").count(),
+        2,
+        "{said}"
+    );
+    assert_eq!(output.status.code(), Some(0));
+}
+
+#[test]
+fn a_program_with_the_hash_of_another_has_its_own_verdict() {
+    let [good, bad] = [
+        "#aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa",
+        ")BD0gNeIaaaaaaaaaaaaaaaaaaaaaaaaB5qw0uSa",
+    ]
+    .map(|line| format!("{line}\n{}", reference("unique-ids")));
+    let hash = |source: &str| xxhash_rust::xxh64::xxh64(source.as_bytes(), 0);
+    assert_eq!(hash(&good), hash(&bad));
+    let download = zipped(&[
+        ("ada/unique-ids.py", good.as_bytes()),
+        ("bo/unique-ids.py", bad.as_bytes()),
+    ]);
+    let expect = ["ada workshop/unique-ids", "bo workshop/unique-ids!"];
+    assert_eq!(rows(&graded(&["-"], &download).0), expect);
 }

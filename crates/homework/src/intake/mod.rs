@@ -5,6 +5,7 @@ mod archive;
 mod lines;
 mod links;
 mod mail;
+mod owners;
 mod programs;
 mod students;
 mod table;
@@ -188,7 +189,8 @@ impl<'a> Intake<'a> {
     }
 
     /// All that was read.
-    pub fn finish(self) -> Pile {
+    pub fn finish(mut self) -> Pile {
+        self.name_owners();
         let (students, hand_ins) = students::sorted(self.claims, &self.files, &self.receipts);
         let present: BTreeSet<&String> = students.iter().flat_map(|it| it.ids.first()).collect();
         let notes = self.notes.into_iter();
@@ -237,7 +239,7 @@ impl<'a> Intake<'a> {
             return self.take(place, Vec::new());
         };
         // A platform that refuses `.py` gets it under another name.
-        if programs::comment(&text).and_then(programs::named).is_some() {
+        if programs::has_head(&text) && claims(&text, self.tasks).is_empty() {
             return self.program(place, bytes);
         }
         if let Some(encoding) = guessed {
@@ -255,14 +257,8 @@ impl<'a> Intake<'a> {
     }
 
     fn program(&mut self, place: Place<'_>, bytes: &[u8]) -> Result<(), String> {
-        let text = decoded(bytes).map(|(text, _)| text);
-        let comment = text.as_deref().and_then(programs::comment);
-        let only = match self.assignments {
-            [only] => Some(&**only),
-            _ => None,
-        };
-        let in_name = programs::stem(place.path).and_then(programs::in_name);
-        let Some(id) = in_name.or_else(|| programs::named(comment.or(only)?)) else {
+        let text = decoded(bytes).map(|(text, _)| text).unwrap_or_default();
+        let Some(id) = programs::assignment(place.path, &text, self.assignments) else {
             let why = say!(
                 self.lang,
                 "skipped: it is not clear which assignment it is for; name it like election.py, or begin it with `# netsplit: election`",
@@ -271,16 +267,41 @@ impl<'a> Intake<'a> {
             self.note(place, true, &why);
             return Ok(());
         };
-        let name = match place.who {
-            Some(_) => "",
-            None => programs::owner(place.path, id),
-        };
+        if !self.assignments.is_empty() && !self.assignments.iter().any(|set| set == id) {
+            let why = say!(
+                self.lang,
+                "its first line names `{id}`, which the course does not set",
+                "它的第一行写的是 `{id}`，而课程没有布置这个编程作业"
+            );
+            self.note(place, false, &why);
+        }
         let task = format!("{}/{id}", workshop::ID);
         let claim = Claim {
             program: Some(code::source(bytes).map_err(|error| error.words(self.lang))),
-            ..Claim::new(name.to_owned(), Some(task), "")
+            ..Claim::new(String::new(), Some(task), "")
         };
         self.take(place, vec![claim])
+    }
+
+    /// Names the students of the programs that no platform has named.
+    fn name_owners(&mut self) {
+        let all = self.claims.iter_mut();
+        let unnamed = all.filter(|(_, claim)| claim.program.is_some() && claim.who.is_none());
+        let unnamed: Vec<_> = unnamed.collect();
+        let paths: Vec<&str> = unnamed.iter().map(|it| &*self.files[it.0]).collect();
+        let (names, mut seen) = (owners::names(&paths), BTreeSet::new());
+        for (((_, claim), name), path) in unnamed.into_iter().zip(names).zip(paths) {
+            if !name.is_empty() && !seen.insert((name.to_lowercase(), claim.task.clone())) {
+                let words = say!(
+                    self.lang,
+                    "{path}: taken as a further program of {name} for the same assignment; the best one counts",
+                    "{path}：已视为 {name} 为同一编程作业提交的又一份程序；按最好的一份计分"
+                );
+                let (words, is_loss) = (words.replace(char::is_control, ""), false);
+                self.notes.push((Note { words, is_loss }, None));
+            }
+            claim.name = name;
+        }
     }
 
     fn text(&mut self, place: Place<'_>, text: &str) -> Result<(), String> {

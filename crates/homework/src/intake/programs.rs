@@ -21,8 +21,27 @@ pub fn named(words: &str) -> Option<&'static str> {
     found.map(|listed| listed.id)
 }
 
+/// The assignment that a program is for: by its first line, else by its name, else the only one that is set.
+pub fn assignment(path: &str, text: &str, set: &[String]) -> Option<&'static str> {
+    let comment = comment(text);
+    let is_set = |id: &&str| set.is_empty() || set.iter().any(|it| it == id);
+    let by_name = || stem(path).and_then(in_name).filter(is_set);
+    let only = || match (comment, set) {
+        (None, [only]) => named(only),
+        _ => None,
+    };
+    comment.and_then(named).or_else(by_name).or_else(only)
+}
+
+/// Whether a text begins exactly as a program that the page has saved. A heading in Markdown can look much the same.
+pub fn has_head(text: &str) -> bool {
+    let line = text.trim_start().split(['\n', '\r']).next();
+    let id = line.and_then(|line| line.trim_end().strip_prefix("# netsplit: "));
+    LISTED.iter().any(|listed| Some(listed.id) == id)
+}
+
 /// What follows `# netsplit:` in the first line, which the page writes when it saves a program.
-pub fn comment(text: &str) -> Option<&str> {
+fn comment(text: &str) -> Option<&str> {
     let line = text.trim_start().split(['\n', '\r']).next()?;
     let (key, value) = line.strip_prefix('#')?.split_once(':')?;
     let is_ours = key.trim().eq_ignore_ascii_case("netsplit");
@@ -30,7 +49,7 @@ pub fn comment(text: &str) -> Option<&str> {
 }
 
 /// The assignment in the name of a file, if there is exactly one.
-pub fn in_name(stem: &str) -> Option<&'static str> {
+fn in_name(stem: &str) -> Option<&'static str> {
     // Blackboard puts the title of the teacher's sheet first.
     let own = stem.rsplit("_attempt_").next()?.to_ascii_lowercase();
     let words = own.split(|it: char| !it.is_ascii_lowercase());
@@ -49,18 +68,6 @@ pub fn in_name(stem: &str) -> Option<&'static str> {
     ids.pop().filter(|_| ids.is_empty())
 }
 
-/// Whose a file is that no platform has named: what stands before the assignment, so that `ada/election.py` and
-/// `ada/raft.py` are one student's. Empty if the name does not end in the assignment.
-pub fn owner<'a>(path: &'a str, id: &str) -> &'a str {
-    let end = format!("{id}.py");
-    let split = path.split_at_checked(path.len().saturating_sub(end.len()));
-    let own = split.filter(|(_, last)| last.replace('_', "-").eq_ignore_ascii_case(&end));
-    let own = own.filter(|(before, _)| !before.ends_with(|it: char| it.is_ascii_alphabetic()));
-    own.map_or("", |(before, _)| {
-        before.trim_end_matches(['/', '\\', '_', '-', '.', ' '])
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -77,19 +84,6 @@ mod tests {
             ("draft", None),
         ] {
             assert_eq!(in_name(name), expect, "{name}");
-        }
-    }
-
-    #[test]
-    fn the_owner_is_what_stands_before_an_assignment_that_ends_the_name() {
-        for (path, expect) in [
-            ("class/ada/Unique_Ids.py", "class/ada"),
-            ("张三-unique-ids.py", "张三"),
-            ("nonunique-ids.py", ""),
-            ("./unique-ids.py", ""),
-            ("sheet_unique-ids_ada.py", ""),
-        ] {
-            assert_eq!(owner(path, "unique-ids"), expect, "{path}");
         }
     }
 }

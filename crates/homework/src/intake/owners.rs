@@ -1,0 +1,128 @@
+//! Whose programs are that no platform has named: the folders and the names of the files tell.
+
+use std::collections::{BTreeMap, BTreeSet};
+use workshop::LISTED;
+
+/// Words in the names of files and folders that name nobody.
+const PLAIN: &str = "my mine node main solution program code src py hw homework \
+    final new old copy v test tests util utils helper helpers init 副本 作业";
+/// A longer number is a student's ID, and no count of copies.
+const COUNT_DIGITS_MAX: usize = 2;
+
+/// The student of each of these files; empty where nothing tells.
+///
+/// A folder is one student's, unless it holds all the files, or its files bear several names. Students are named
+/// from below the folder that holds all.
+pub fn names(paths: &[&str]) -> Vec<String> {
+    let files: Vec<(Vec<String>, String)> = paths.iter().map(|path| parts(path)).collect();
+    let Some((first, _)) = files.first() else {
+        return Vec::new();
+    };
+    let shared = |folders: &[String]| {
+        first
+            .iter()
+            .zip(folders)
+            .take_while(|(a, b)| a == b)
+            .count()
+    };
+    let top = files.iter().map(|it| shared(&it.0)).min().unwrap_or(0);
+    let mut borne = BTreeMap::<&[String], BTreeSet<String>>::new();
+    for (folders, own) in &files {
+        let names = borne.entry(folders).or_default();
+        names.extend((!own.is_empty()).then(|| own.to_lowercase()));
+    }
+    if borne.len() == 1 && borne.values().all(BTreeSet::is_empty) {
+        return vec![first.last().cloned().unwrap_or_default(); files.len()];
+    }
+    let name = |(folders, own): &(Vec<String>, String)| {
+        let folder = folders[top..].join("/");
+        if folder.is_empty() {
+            own.clone()
+        } else if own.is_empty() || borne[&folders[..]].len() < 2 {
+            folder
+        } else {
+            format!("{folder}/{own}")
+        }
+    };
+    files.iter().map(name).collect()
+}
+
+/// The names in the folders of a path, and the one in its file.
+fn parts(path: &str) -> (Vec<String>, String) {
+    let mut parts = path.split(['/', '\\']);
+    let file = parts.next_back().unwrap_or_default();
+    let stem = file.rsplit_once('.').map_or(file, |it| it.0);
+    let folders = parts.map(|part| name_in(part.strip_suffix(".zip").unwrap_or(part)));
+    let folders = folders.filter(|name| !name.is_empty()).collect();
+    (folders, name_in(without_count(stem)))
+}
+
+/// Without the `(1)` that a browser gives to a second download.
+fn without_count(stem: &str) -> &str {
+    let split = stem.strip_suffix(')').and_then(|it| it.rsplit_once('('));
+    let is_count = |count: &str| count.len() <= COUNT_DIGITS_MAX && count.parse::<u8>().is_ok();
+    split.filter(|it| is_count(it.1)).map_or(stem, |it| it.0)
+}
+
+/// What stands around the assignment, as far as it can name somebody.
+fn name_in(part: &str) -> String {
+    let (before, after) = around_assignment(part).unwrap_or((part, ""));
+    let [before, after] = [before, after].map(|it| it.trim_matches(['_', '-', '.', ' ']));
+    let is_numbered = before.starts_with(|it: char| it.is_ascii_digit());
+    let before = Some(before).filter(|it| is_numbered || !is_plain(it));
+    let after = Some(after).filter(|it| !is_plain(it));
+    let kept: Vec<&str> = before.into_iter().chain(after).collect();
+    kept.join("_")
+}
+
+/// What stands before and after the longest ID of an assignment.
+fn around_assignment(part: &str) -> Option<(&str, &str)> {
+    let even = part.to_ascii_lowercase().replace(['_', ' '], "-");
+    let is_letter = |it: char| it.is_ascii_alphabetic();
+    let around = |form: String| {
+        let mut all = even
+            .match_indices(&form)
+            .map(|(at, _)| (&part[..at], &part[at + form.len()..]));
+        all.find(|(before, after)| !before.ends_with(is_letter) && !after.starts_with(is_letter))
+    };
+    let ids = LISTED.iter().map(|listed| listed.id);
+    let forms = ids.flat_map(|id| [id.to_owned(), id.replace('-', "")]);
+    let found = forms.filter_map(around);
+    found.min_by_key(|(before, after)| before.len() + after.len())
+}
+
+fn is_plain(text: &str) -> bool {
+    let is_listed = |word: &str| PLAIN.split(' ').any(|it| it.eq_ignore_ascii_case(word));
+    let mut words = text.split(|it: char| !it.is_alphabetic());
+    let mut numbers = text.split(|it: char| !it.is_ascii_digit());
+    words.all(|word| word.is_empty() || is_listed(word))
+        && numbers.all(|number| number.len() <= COUNT_DIGITS_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn folders_and_files_name_the_students() {
+        for (paths, expect) in [
+            ("c/bob/raft.py,c/bob/raft (1).py", "bob,bob"),
+            ("ada/node.py,ada/my_raft.py", "ada,ada"),
+            ("c/ada/src/raft.py,c/ada_paxos.py", "ada,ada"),
+            ("c/ada/sheet.py,c/bo/sheet.py", "ada,bo"),
+            ("c/ada.py,c/ada (1).py,c/raft.py", "ada,ada,"),
+            ("c/s-1.py,c/s-2.py,c/07_raft.py", "s-1,s-2,07"),
+            ("raft_7001.py,cs_raft_ada.py", "7001,cs_ada"),
+            ("张三uniqueids2.py,Bo_Cheap_Broadcast.py", "张三,Bo"),
+            ("nonunique-ids.py,./raft.py", "nonunique-ids,"),
+            ("raft.py,raft (1).py", ","),
+            ("c/a/li/raft.py,c/b/li/raft.py", "a/li,b/li"),
+            ("c/a/li.py,c/a/bo.py,c/cy.py", "a/li,a/bo,cy"),
+            ("c/raft/li.py,c/paxos/li.py", "li,li"),
+            (r"c\li.zip/raft.py,c\bo.zip/raft.py", "li,bo"),
+        ] {
+            let paths: Vec<&str> = paths.split(',').collect();
+            assert_eq!(names(&paths).join(","), expect, "{paths:?}");
+        }
+    }
+}
