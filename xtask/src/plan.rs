@@ -274,7 +274,6 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["raft"], "raft workshop");
         check(&["lab", "raft_lab"], "lab workshop");
         check(&["home"], "home workshop");
-        check(&["class"], "class workshop");
         check(&["lab", "tools"], PARTS);
         check(&["links"], LINKS);
         check(&["paxos", "raft", "retry"], SHARED);
