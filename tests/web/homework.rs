@@ -371,6 +371,8 @@ async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
         1
     );
     assert_eq!(store::get("workshop.passed.election"), Some(run));
+    // All tests share one storage.
+    keep("workshop.passed.election", "");
 }
 
 #[wasm_bindgen_test]
