@@ -1,4 +1,4 @@
-// The built site in WebKit, Safari's engine: one story and one saved picture.
+// The built site in WebKit, Safari's engine: one story, one saved picture, and the workshop.
 //
 //     node tests/e2e/webkit.mjs
 //
@@ -8,7 +8,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,6 +21,15 @@ const PATIENCE_MS = 60_000;
 const PRESSES_MAX = 20;
 
 const TESTS = {
+  async 'the workshop has its editor, the native digest, and a check that finds a failure'(page) {
+    const rows = readFileSync(join(import.meta.dirname, '../../crates/workshop/tests/digests.txt'), 'utf8');
+    const [, digest, link] = rows.split('\n')[0].split(' ');
+    await page.run((link) => (location.hash = `#/lesson/workshop?run=${link}`), link);
+    await page.waitFor(`.workshop:has(.cm-content) [data-digest="${digest}"]`);
+    await page.press('[data-role=check]');
+    await until('The verdict', () => page.run(() => /^Run \d+:/.test(document.querySelector('[data-role=verdict] h2').textContent)));
+  },
+
   async 'Continue leads through the story of Raft'(page) {
     await page.press('.story__ask input');
     const cards = new Set();
