@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// Where it is kept that the reader wants a plain text field.
 const PLAIN: &str = "workshop.plain";
 /// A mended program runs this much longer than the failure did: longer than it may take to make progress.
-const AFTERMATH: Micros = Micros::from_s(4);
+const AFTERMATH: Micros = Micros::from_s(7);
 /// *Run* always gives the same run, so that an edit is the only difference.
 const SEED: u64 = 1;
 

@@ -37,8 +37,8 @@ pub static LEADER_STAYS: Rule = Rule {
     name: Text::new("A leader who stays", "领导者稳定下来"),
     headline: Text::new("No lasting leader", "没有稳定的领导者"),
     claim: Text::new(
-        "After 3 s on a healthy network there is one leader, who stays. That holds while a minority is down, too.",
-        "网络正常 3 秒后，只有一个领导者且不再更换。少数服务器宕机时也是如此。",
+        "After 6 s on a healthy network there is one leader, who stays. That holds while a minority is down, too.",
+        "网络正常 6 秒后，只有一个领导者且不再更换。少数服务器宕机时也是如此。",
     ),
     judge: leader_stays,
 };
@@ -58,8 +58,8 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
         let before = leaders.insert((term, 0), step.keep(node, ""));
         if is_due && before.is_none() {
             return Err(text!(
-                "{0} became leader of term {term}, although the network has been healthy for 3 s.",
-                "网络已正常 3 秒，却又换了领导者：{0}，任期 {term}。",
+                "{0} became leader of term {term}, although the network has been healthy for 6 s.",
+                "网络已正常 6 秒，却又换了领导者：{0}，任期 {term}。",
                 step.name(node)
             ));
         }
@@ -74,15 +74,15 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
     let leads = |it: &&Kept| it.text.is_empty() && matches!(role(it.node), Some("" | LEADER));
     let Some(leader) = leaders.values().next_back().filter(leads) else {
         return Err(Text::new(
-            "The network has been healthy for 3 s, and there is no leader.",
-            "网络已正常 3 秒，仍然没有领导者。",
+            "The network has been healthy for 6 s, and there is no leader.",
+            "网络已正常 6 秒，仍然没有领导者。",
         ));
     };
     let is_rival = |id: &NodeId| *id != leader.node && role(*id) == Some(LEADER);
     match step.world.ids().find(is_rival) {
         Some(rival) => Err(text!(
-            "The network has been healthy for 3 s. {0} leads, but {1} still takes itself for the leader.",
-            "网络已正常 3 秒。领导者是 {0}，但 {1} 仍以为自己是领导者。",
+            "The network has been healthy for 6 s. {0} leads, but {1} still takes itself for the leader.",
+            "网络已正常 6 秒。领导者是 {0}，但 {1} 仍以为自己是领导者。",
             step.name(leader.node),
             step.name(rival)
         )),

@@ -22,9 +22,6 @@ use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, What, Worl
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The time that a program has to make progress once faults have ended.
-pub const SETTLE: Micros = Micros::from_s(3);
-
 /// A rule forgets the lowest numbers beyond so many, since every copy of a run holds what it remembers.
 const MEMORY_MAX: usize = 2_000;
 
@@ -92,9 +89,13 @@ impl Step<'_> {
         Kept { node, at, text }
     }
 
+    fn settle(&self) -> Micros {
+        self.world.protocol().assignment.trial.settle()
+    }
+
     /// The deadline for something that has been due since this time; `None` while faults last.
     fn deadline(&self, due: Micros) -> Option<Micros> {
-        Some(self.calm_since?.max(due) + SETTLE)
+        Some(self.calm_since?.max(due) + self.settle())
     }
 
     /// The deadline after the last request of this type; `None` while one is open, too.

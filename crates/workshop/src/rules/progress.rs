@@ -1,6 +1,6 @@
 //! That a program runs, and that it answers.
 
-use super::{Memory, Rule, SETTLE, Step};
+use super::{Memory, Rule, Step};
 use crate::protocol::{Message, Node, Note, PATIENCE};
 use crate::trial::DELAY_MAX_MS;
 use engine::i18n::{Text, text};
@@ -88,7 +88,7 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
                 .deadline(open.asked.0)
                 .is_some_and(|at| step.world.now() > at)
         {
-            return Err(overdue(client, open.ask, SETTLE));
+            return Err(overdue(client, open.ask, step.settle()));
         }
     }
     Ok(())

@@ -48,6 +48,12 @@ pub struct Trial {
 }
 
 impl Trial {
+    /// The time that a program has to make progress once faults have ended. Elections and ballots are races, which a
+    /// correct program can lose for 3 s in one run of some thousands.
+    pub const fn settle(&self) -> Micros {
+        Micros::from_s(if self.minority_fails { 6 } else { 3 })
+    }
+
     pub const USUAL: Self = Self {
         climates: climate::FOR_ANY,
         faults_ms: 2_000,

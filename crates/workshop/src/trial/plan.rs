@@ -5,7 +5,6 @@ use super::hunter::Hunter;
 use super::{DELAY_MAX_MS, Ending, LATENCY};
 use crate::assignment::Assignment;
 use crate::protocol::{Ask, Op};
-use crate::rules::SETTLE;
 use engine::explore::Planned;
 use engine::sim::{
     Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Payload, Random, Target,
@@ -225,7 +224,7 @@ impl Draw {
     fn end(mut self, calm_ms: u64) -> Plan {
         let (assignment, ending) = (self.assignment, self.assignment.trial.ending);
         // Clients may still have requests to catch up with.
-        let settled_ms = calm_ms + SETTLE.as_ms() + 1_000;
+        let settled_ms = calm_ms + self.assignment.trial.settle().as_ms() + 1_000;
         match ending {
             Ending::Reads => {
                 for server in 0..assignment.servers {
