@@ -9,12 +9,13 @@ use crate::session::{EventKind, EventRow, Session};
 use crate::sim::Micros;
 use crate::ui::later::{Slice, next_task};
 use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
-use crate::ui::lesson_page::{OpenedRun, bring, cell};
+use crate::ui::lesson_page::{OpenedRun, cell};
 use crate::ui::panels::prose::Prose;
 use crate::ui::route::LessonRoute;
 use crate::ui::{picture, python, store, texts};
 use ::python::Python;
 use std::rc::Rc;
+use web_sys::{Element, ScrollIntoViewOptions};
 use workshop::{Assignment, CodeLink, Program, Report, Scenario, SourceError};
 use yew::prelude::*;
 
@@ -180,8 +181,8 @@ impl Component for Desk {
             Msg::Moment(moment) => self.observe(moment),
         }
         // On a phone the stage lies below the editor.
-        if let Some(verdict) = self.verdict.cast().filter(|_| is_asked) {
-            bring(&verdict);
+        if let Some(verdict) = self.verdict.cast::<Element>().filter(|_| is_asked) {
+            verdict.scroll_into_view_with_scroll_into_view_options(&ScrollIntoViewOptions::new());
         }
         true
     }

@@ -91,6 +91,7 @@ fn name_page(assignment: Option<&Assignment>, lang: Lang) {
     });
     let title = format!("{own}{} · {}", TITLE.get(lang), lang.strings().site_name);
     spawn_local(async move {
+        super::later::next_task().await;
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&title);
         }

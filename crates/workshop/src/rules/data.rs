@@ -162,7 +162,7 @@ pub static UNIQUE: Rule = Rule {
             let Message::Answer(_, id) = message else {
                 continue;
             };
-            let key = (kit::key_of(&Bytes(id)) as i64, 0);
+            let key = (kit::key_of(id) as i64, 0);
             if let Some(first) = given.insert(key, step.keep(server, "")) {
                 return Err(text!(
                     "{0} gave out the id {1}. {2} gave out the same id at {3}.",
@@ -177,15 +177,6 @@ pub static UNIQUE: Rule = Rule {
         Ok(())
     },
 };
-
-/// A text that is hashed without its length, whose size differs between targets.
-struct Bytes<'a>(&'a str);
-
-impl core::hash::Hash for Bytes<'_> {
-    fn hash<H: core::hash::Hasher>(&self, hasher: &mut H) {
-        hasher.write(self.0.as_bytes());
-    }
-}
 
 /// The read that was answered in this step, with its values.
 fn values_read<'a>(step: &'a Step<'_>) -> Result<Option<(&'a Exchange, Vec<i64>)>, Text> {
