@@ -19,6 +19,30 @@
 //! An object with several keys is linearizable if and only if each key is (Herlihy and Wing 1990, section 3.1: it is
 //! a local property), so each key is checked separately.
 //!
+//! # Several keys
+//!
+//! Keys are searched in turns, in the order of their first operations. A key's first turn explores 4 configurations
+//! for each of its operations, and each later turn 4 times as many, up to [`Limits::configurations`]. The last
+//! undecided key gets that whole limit at once. The first key that fails ends the search. Each turn starts from
+//! scratch, so the report counts only the configurations of a key's last turn.
+//!
+//! [`check_by_key_helped`] lets the caller run the turns of a round in parallel. The command line does so for large
+//! rounds, on all cores, which share the memory limit; a turn that needs more than its share is repeated alone. The
+//! page uses one thread. Unless time runs out, the result depends neither on the number of threads nor on the names
+//! of the keys.
+//!
+//! Another key may fail earlier in the history than the one that was found. So the undecided keys are then searched up
+//! to the known failure, with bounded effort. If one of those searches gives up, the result says that the history may
+//! fail earlier.
+//!
+//! # Memory and growth
+//!
+//! [`Limits::bytes`] counts the search, and not the history. States are compared in full, so a hash collision cannot
+//! change a verdict. Sets, unordered queues and banks keep a whole copy of each state, and so reach that limit soonest.
+//!
+//! With appends, all values that are not a prefix of any read's answer count as one state. For n overlapping appends to
+//! one key the search can still grow as 2ⁿ, though not as n!.
+//!
 //! [definition]: https://doi.org/10.1145/78969.78972
 //! [hardness]: https://doi.org/10.1137/S0097539794279614
 //! [search]: https://doi.org/10.1006/jpdc.1993.1015
