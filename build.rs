@@ -1,8 +1,8 @@
 //! Natively, renders the lessons' prose to the table behind `lessons::prose`. The page fetches its prose, so for wasm
 //! this only lists the files that the tests include, and an edit of prose compiles nothing. For both it lists the
-//! files of stored runs.
+//! links of stored runs.
 
-use netsplit_press::{prose, records, sources, stored_runs, texts};
+use netsplit_press::{prose, records, sources, stored_run_sources, stored_runs, texts};
 use std::path::Path;
 use std::{env, fs, process};
 
@@ -25,6 +25,9 @@ fn run() -> Result<(), String> {
         }
         ("prose.rs", prose::tables(&texts(lessons)?))
     };
+    for source in stored_run_sources(lessons)? {
+        println!("cargo::rerun-if-changed={}", source.display());
+    }
     let out = env::var("OUT_DIR").map_err(|error| format!("OUT_DIR: {error}"))?;
     for (name, table) in [(name, table), ("stored.rs", stored_runs(lessons)?)] {
         let path = Path::new(&out).join(name);

@@ -106,18 +106,44 @@ pub fn records(lessons: &Path) -> Result<String, String> {
     Ok(table + "]\n")
 }
 
-/// The files that list the runs which the site stores or has stored, as Rust source. Each line of them ends in a link.
+/// The links of the runs which the site stores or has stored, as Rust source: a text for each lesson, with a link on
+/// each line. Most runs of a release are still stored, so each link is given once.
 pub fn stored_runs(lessons: &Path) -> Result<String, String> {
     let mut table = "&[\n".to_owned();
     for folder in folders(lessons)? {
-        let files = ["runs.txt", "released.txt"].map(|file| folder.join(file));
-        for file in files.iter().filter(|file| file.exists()) {
-            let path = std::path::absolute(file)
-                .map_err(|error| format!("{}: {error}", file.display()))?;
-            table += &format!("    include_str!({path:?}),\n");
+        let mut links: Vec<String> = Vec::new();
+        for file in run_lists(&folder)?.iter().filter(|file| file.exists()) {
+            let rows = read(file, "it lists a lesson's stored runs")?;
+            for link in rows.lines().filter_map(|row| row.rsplit(' ').next()) {
+                if !links.iter().any(|listed| listed == link) {
+                    links.push(link.to_owned());
+                }
+            }
         }
+        table += &format!("    {:?},\n", links.join("\n"));
     }
     Ok(table + "]\n")
+}
+
+/// The files that [`stored_runs`] reads.
+pub fn stored_run_sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
+    let lists = folders(lessons)?.into_iter().map(|it| run_lists(&it));
+    Ok(lists.collect::<Result<Vec<_>, _>>()?.concat())
+}
+
+/// A lesson's `runs.txt`, which a new lesson may lack yet, and the `released*.txt` of each release that had the lesson.
+fn run_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let at = |error: std::io::Error| format!("{}: {error}", folder.display());
+    let mut lists = vec![folder.join("runs.txt")];
+    for entry in fs::read_dir(folder).map_err(at)? {
+        let name = entry.map_err(at)?.file_name();
+        let name = name.to_string_lossy();
+        if name.starts_with("released") && name.ends_with(".txt") {
+            lists.push(folder.join(&*name));
+        }
+    }
+    lists[1..].sort();
+    Ok(lists)
 }
 
 /// A folder of this name is not taken for a lesson.

@@ -1,24 +1,67 @@
-//! The stored runs of release 0.1.0, in a lesson's `released.txt`: name, digest and link. That file never changes.
+//! The stored runs of each release: name, digest and link, in a file of the lesson's folder that never changes.
 
 use crate::Tested;
-use engine::sim::digest_hex;
+use engine::sim::{ENGINE_VERSION, digest_hex};
+
+/// Each release's file, and the version of its links. The first is that of 0.1.0.
+const RELEASES: [(&str, &str); 2] = [("released.txt", "1."), ("released-0.1.1.txt", "2.")];
+
+/// How many runs a lesson had in each of [`RELEASES`]. A lesson that is newer than all of them has no row.
+const COUNTS: &[(&str, [usize; RELEASES.len()])] = &[
+    ("checkpoint-rollback", [34, 34]),
+    ("consistent-hashing", [19, 19]),
+    ("counters", [27, 27]),
+    ("dns-failover", [29, 29]),
+    ("hdfs", [26, 26]),
+    ("heartbeat", [27, 27]),
+    ("load-balancing", [25, 27]),
+    ("locks", [29, 29]),
+    ("logs-and-clocks", [32, 32]),
+    ("monitoring", [26, 26]),
+    ("paxos", [30, 30]),
+    ("primary-backup", [29, 31]),
+    ("quorum-replication", [29, 29]),
+    ("raft", [57, 57]),
+    ("redundancy", [26, 26]),
+    ("retry", [15, 15]),
+    ("self-healing", [27, 27]),
+    ("shared-memory", [25, 25]),
+    ("tracing", [28, 28]),
+    ("transactions", [29, 29]),
+    ("voting", [32, 32]),
+];
 
 pub fn released_links_replay_to_their_digests_and_solve_their_tasks(entry: &Tested) {
-    for row in entry.rows("released.txt") {
-        let [name, digest, link] = row.split(' ').collect::<Vec<_>>()[..] else {
-            panic!("{row}");
-        };
-        assert!(link.starts_with("1."), "{name}");
-        let open = |link: &str| (entry.open_link)(link).expect("a released link opens");
-        let old = open(link);
-        let shared_again = old.link().expect("it fitted into a link");
-        assert!(shared_again.starts_with("2."), "{name}");
-        for run in [old, open(&shared_again)] {
-            assert_eq!(digest_hex(run.digest()), digest, "{name}");
-            if let Some(id) = name.strip_prefix("task.") {
-                let task = run.tasks().into_iter().find(|task| task.id == id);
-                assert!(task.is_some_and(|task| task.solved.is_some()), "{name}");
-            }
+    let counts = COUNTS.iter().find(|(id, _)| *id == entry.about.id);
+    let counts = counts.map(|(_, counts)| *counts).unwrap_or_default();
+    for ((file, version), count) in RELEASES.into_iter().zip(counts) {
+        let rows = entry.rows(file);
+        assert_eq!(rows.len(), count, "{file} must stay as it was released");
+        for row in rows {
+            let [name, digest, link] = row.split(' ').collect::<Vec<_>>()[..] else {
+                panic!("{file}: {row}");
+            };
+            assert!(link.starts_with(version), "{file}: {name}");
+            replays(entry, file, [name, digest, link]);
+        }
+    }
+}
+
+/// The link gives its digest and solves its task, also when it is shared again.
+fn replays(entry: &Tested, file: &str, [name, digest, link]: [&str; 3]) {
+    let open = |link: &str| {
+        (entry.open_link)(link).unwrap_or_else(|error| panic!("{file}: {name}: {error:?}"))
+    };
+    let old = open(link);
+    let shared_again = old.link().expect("it fitted into a link");
+    let is_current = shared_again.starts_with(&format!("{ENGINE_VERSION}."));
+    assert!(is_current, "{file}: {name}");
+    for run in [old, open(&shared_again)] {
+        assert_eq!(digest_hex(run.digest()), digest, "{file}: {name}");
+        if let Some(id) = name.strip_prefix("task.") {
+            let task = run.tasks().into_iter().find(|task| task.id == id);
+            let is_solved = task.is_some_and(|task| task.solved.is_some());
+            assert!(is_solved, "{file}: {name}");
         }
     }
 }
