@@ -1,6 +1,7 @@
 //! Arrows between folders point down only. Cargo sees to those between crates, and this to those within one.
 
 use super::Breach;
+use super::session::SESSION;
 use super::source::{Source, closing, is_word, words};
 
 /// Each folder with those that it may name. `i18n` and `scene` are leaves beside the tower.
@@ -58,6 +59,27 @@ const BELOW_THE_FACES: &[&str] = &[
     "i18n",
 ];
 
+/// The folders and top files of `session`, each with those that it may name.
+const IN_SESSION: [(&str, &[&str]); 13] = [
+    ("script", &[]),
+    ("describe", &[]),
+    ("lesson", &[]),
+    ("measurement", &["lesson"]),
+    ("api", &["script", "lesson"]),
+    ("values", &["lesson", "api"]),
+    ("world", &["script", "lesson", "api"]),
+    ("view", &["describe", "lesson", "api", "world"]),
+    ("run", &["script", "lesson", "api", "world", "view"]),
+    ("search", &["script", "lesson", "api", "world", "run"]),
+    ("words", &["script", "describe", "lesson", "api"]),
+    ("export", &["lesson", "api"]),
+    ("play", &["lesson", "api", "run", "search", "words"]),
+];
+
+const UNLISTED: &str = "each folder and top file of session has a row in IN_SESSION, or its arrows \
+    would go unchecked";
+const REEXPORT: &str = "within session an item is imported from the file that defines it: the \
+    re-exports of session/mod.rs would hide a cycle";
 const ARROW: &str = "arrows between folders point down only, so that each can be read, built and \
     tested without what stands above it";
 const PLAIN: &str = "scene is plain data for drawing: it may name sim's plain types, not worlds \
@@ -127,7 +149,45 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
             }
         }
     }
+    let within = session_breaches(source).into_iter();
+    all.extend(within.map(|(at, word, rule)| breach(at, word, rule)));
     all
+}
+
+/// The arrows within `session` that point up or through its re-exports, as (where, the name, the rule).
+fn session_breaches<'a>(source: &'a Source) -> Vec<(usize, &'a str, &'static str)> {
+    let inside = source.path.strip_prefix(SESSION);
+    let Some(inside) = inside.filter(|inside| *inside != "mod.rs") else {
+        return Vec::new();
+    };
+    let own = inside.split(['/', '.']).next().unwrap_or(inside);
+    let row = |name: &str| IN_SESSION.iter().find(|(known, _)| *known == name);
+    let Some((_, may)) = row(own) else {
+        return vec![(0, own, UNLISTED)];
+    };
+    let code = &source.code;
+    let mut named = Vec::new();
+    for (at, word) in source.words() {
+        let end = if word == "session" && !code[..at].ends_with("super::") {
+            // `api::session` is a file, not the top.
+            (!code[..at].ends_with("api::")).then_some(at + word.len())
+        } else if word == "super" && !code[..at].ends_with("super::") {
+            let (ups, end) = climb(code, at);
+            let is_nested = source.is_test(at) && !inside.ends_with("tests.rs");
+            (ups + 1 == depth(source.path) + usize::from(is_nested)).then_some(end)
+        } else {
+            None
+        };
+        if let Some(end) = end {
+            named.extend(heads(code, end));
+            named.extend(code[end..].starts_with("::*").then_some((end, "*")));
+        }
+    }
+    let judged = |(at, name): (usize, &'a str)| match row(name) {
+        None => Some((at, name, REEXPORT)),
+        Some(_) => (name != own && !may.contains(&name)).then_some((at, name, ARROW)),
+    };
+    named.into_iter().filter_map(judged).collect()
 }
 
 /// What stands directly below the crate in the paths of the code, with where.
@@ -302,6 +362,39 @@ mod tests {
         );
         check("src/cli/run.rs", "use crate::{lessons, session};", &[]);
         check("tests/web.rs", "use netsplit::ui::App; use yew::Html;", &[]);
+    }
+
+    #[test]
+    fn a_cycle_within_session_is_caught_however_it_is_written() {
+        let check =
+            |file: &str, text, expect: &[_]| check(&format!("{SESSION}{file}"), text, expect);
+        let up = [(1, "run", ARROW)];
+        check("world/a.rs", "use crate::session::run::A;", &up);
+        check("world/a.rs", "use crate::session::{api::A, run::B};", &up);
+        check("world/a.rs", "use crate::{session::run::A};", &up);
+        check("world/a.rs", "fn a() { super::super::run::b() }", &up);
+        check("script.rs", "use super::run::A;", &up);
+        check(
+            "world/a.rs",
+            "use crate::session::Run;",
+            &[(1, "Run", REEXPORT)],
+        );
+        check("words/mod.rs", "use super::*;", &[(1, "*", REEXPORT)]);
+        check("new/a.rs", "", &[(1, "new", UNLISTED)]);
+        check(
+            "run/a.rs",
+            "use crate::session::api::session::Session; use super::b::B;",
+            &[],
+        );
+        check("script.rs", "#[cfg(test)] mod tests { use super::*; }", &[]);
+    }
+
+    #[test]
+    fn the_arrows_of_session_have_no_cycle() {
+        for (place, (name, may)) in IN_SESSION.iter().enumerate() {
+            let is_earlier = |named: &&str| IN_SESSION[..place].iter().any(|row| row.0 == *named);
+            assert!(may.iter().all(is_earlier), "{name} names a later row");
+        }
     }
 
     #[test]

@@ -8,6 +8,7 @@ mod layers;
 mod leftovers;
 mod lessons;
 mod names;
+mod session;
 mod size;
 mod source;
 mod text;
@@ -51,6 +52,7 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
         all.extend(layers::breaches(&source));
         all.extend(determinism::breaches(&source));
         all.extend(leftovers::in_code(&source));
+        all.extend(session::in_code(&source));
         all.extend(size::breaches(&source));
         all.extend(text::in_code(&source));
         all.extend(lessons::in_code(&source));
@@ -100,6 +102,7 @@ fn the_house_is_tidy() {
     all.extend(lessons::breaches(&files));
     let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
     all.extend(names::breaches(&paths));
+    all.extend(session::breaches(&paths));
     let words: Vec<String> = all.iter().map(Breach::to_string).collect();
     assert!(
         words.is_empty(),

@@ -5,8 +5,8 @@
 //! only on the experiment, its parameters and the seed, not on how the trials were sliced or which thread finished
 //! first.
 
-use super::experiment::{Experiment, Sample, trial_seed};
-use super::params::Params;
+use crate::session::lesson::experiment::{Experiment, Sample, trial_seed};
+use crate::session::lesson::params::Params;
 
 /// The largest number of trials of one point.
 pub const TRIALS_MAX: u32 = 100_000;
@@ -170,7 +170,7 @@ impl Measurement {
     /// or are undefined there.
     pub fn theory(&self, series: usize, point: usize) -> Vec<Option<f64>> {
         let formulas = self.experiment.theory.iter();
-        let value = |formula: &super::experiment::Theory| {
+        let value = |formula: &crate::session::lesson::experiment::Theory| {
             let concerns = formula.about.is_none_or(|about| about == series);
             let said = (formula.value)(&self.params, self.xs[point]);
             said.filter(|value| concerns && value.is_finite())
@@ -183,7 +183,7 @@ impl Measurement {
 mod tests {
     use super::*;
     use crate::scene::Tint;
-    use crate::session::experiment::{Axis, Series, Summary, Theory};
+    use crate::session::lesson::experiment::{Axis, Series, Summary, Theory};
     use engine::i18n::Text;
 
     const NOTHING: Text = Text::new("nothing", "无");

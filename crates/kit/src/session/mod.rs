@@ -2,100 +2,81 @@
 //!
 //! [`Lesson`] defines a lesson; [`Session`] is the object-safe interface to a run, and all that `ui` and `cli` see.
 //!
-//! Generic code is compiled once for each lesson, so only what touches a world or a record is generic: `watched`,
-//! `sight` and `trace` for a run, `moment` and `explore` for a search. The rest sees them as objects.
+//! | folder | job |
+//! | --- | --- |
+//! | `lesson` | what a lesson declares: its traits, parameters, story, tasks and experiments |
+//! | `api` | [`Session`], and the plain data that it returns |
+//! | `world` | a lesson's world and trace as objects |
+//! | `view` | scenes and space-time diagrams |
+//! | `run` | the implementation of [`Session`]: branches, seeking, queries, links |
+//! | `search` | failure search, fuzzing, exhaustive search, shrinking, the linearizability verdict |
+//! | [`words`], [`export`] | the script syntax; the formats of other tools |
+//! | `play` | what plays a run: the story player, runs side by side, stored runs |
+//!
+//! A folder uses only those listed before it, and imports an item from the file that defines it, never from here.
+//!
+//! Generic code is compiled once for each lesson, so only what touches a world or a record is generic: `world` for a
+//! run, `search::moment` and `search::explore` for a search. The rest sees them as objects.
 
-mod checkpoints;
-mod chosen;
-mod compare;
-mod cut;
+mod api;
 pub mod describe;
-mod draw;
-mod drive;
-pub mod experiment;
-mod explore;
 pub mod export;
-mod face;
-mod faults;
-mod fuzz;
-mod history;
-mod hunt;
 mod lesson;
-mod linearity;
-mod link;
 pub mod measurement;
-mod moment;
-mod params;
-mod queries;
-mod replay;
-mod rule;
+mod play;
 mod run;
-mod run_face;
-mod samples;
-mod scouting;
 pub mod script;
-mod seen;
-mod shrink;
-mod sieve;
-mod sight;
-mod signs;
-mod spans;
-mod staged;
-mod start;
-mod state;
-#[cfg(not(target_arch = "wasm32"))]
-mod stored;
-mod tempo;
-mod trace;
-mod trace_store;
-mod traits;
-mod typed;
+mod search;
 pub mod values;
-mod watched;
-mod ways;
-mod why;
-mod without;
+mod view;
 pub mod words;
+mod world;
 
-pub use chosen::Chosen;
-pub use compare::{SideBySide, Tally};
-pub use cut::{Crossing, Cut, CutMove};
-pub use drive::{Drive, Driven, Haste, repairs};
-pub use explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on};
-pub use face::{
-    Advance, Answer, BranchInfo, EventKind, EventRow, HandlerView, NodeView, PredictionView,
-    PropertyView, Session, SpaceTime, SpaceTimeArrow, Status, StoryView, TaskView, TimelineMark,
-    ViewRow,
+pub use api::history::{Moment, Operation, Outcome};
+pub use api::limits::{LinkError, STEPS_MAX};
+pub use api::session::Session;
+pub use api::views::{
+    Advance, Ahead, Answer, BranchInfo, EventKind, EventRow, FaultSpan, HandlerView,
+    PredictionView, PropertyView, SpaceTime, SpaceTimeArrow, Status, StoryView, Tally, TaskView,
+    TimelineMark,
 };
-pub use faults::FaultSpan;
-pub use fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
-pub use history::{Moment, Operation, Outcome, Returned};
-pub use hunt::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
-pub use lesson::{
-    About, Backdrop, Breakage, Handled, LieChoice, MarkKind, Place, Prediction, Refutation,
-    RequestChoice, Role, Stage, StoryStep, Task, Track,
+pub use lesson::declarations::{
+    About, Backdrop, Breakage, Handled, LieChoice, MarkKind, NodeView, Place, Prediction,
+    Refutation, RequestChoice, Returned, Role, Stage, StoryStep, Task, Track, ViewRow, Without,
 };
-pub use linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
-pub use link::{
-    LINK_CHARS_MAX, LinkError, Origin, fetch_links, has_links, lesson_of, script_of, seal_link,
-    split_link,
+pub use lesson::experiment;
+pub use lesson::param_reader::Chosen;
+pub use lesson::params::{
+    Choice, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends,
 };
-pub use params::{Choice, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends};
-pub use rule::{BUILT_RUNS, Built, Line, Part, RULE, Rule, asked_rule, built_task, rules};
-pub use run::BRANCHES_MAX;
-pub use samples::{Past, Sample, Sampling};
-pub use scouting::{Cleared, Scouted, Scouting};
-pub use seen::{Seen, SeenMessage};
-pub use sieve::{News, Sieve, Sort};
-pub use signs::short;
-pub use spans::{ReadSpans, SpanEnd, SpanKey, Spans};
-pub use state::STEPS_MAX;
-#[cfg(not(target_arch = "wasm32"))]
-pub use stored::StoredRun;
-pub use tempo::{Ahead, MESSAGE_US_MIN};
-pub use traits::{
+pub use lesson::recent_events::{Seen, SeenMessage};
+pub use lesson::rule::{BUILT_RUNS, Built, Line, Part, RULE, Rule, asked_rule, built_task, rules};
+pub use lesson::samples::{Past, Sample, Sampling};
+pub use lesson::spans::{ReadSpans, SpanEnd, SpanKey, Spans};
+pub use lesson::traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReplyOf, RequestOf, Taught, Teaching, TimerOf,
     Wording,
 };
-pub use typed::{Run, Supplied};
-pub use without::Without;
+pub use play::side_by_side::SideBySide;
+#[cfg(not(target_arch = "wasm32"))]
+pub use play::stored::StoredRun;
+pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
+pub use run::any_run::BRANCHES_MAX;
+pub use run::link::{
+    LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link,
+};
+pub use run::typed::{Run, Supplied};
+pub use search::explore::{
+    ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on,
+};
+pub use search::failure_search::{
+    HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt,
+};
+pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
+pub use search::linearity::{
+    LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity,
+};
+pub use search::parallel::{Cleared, Scouted, Scouting};
+pub use view::cut::{Crossing, Cut, CutMove};
+pub use view::fault_labels::short;
+pub use view::filter::{News, Sieve, Sort};

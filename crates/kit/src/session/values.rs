@@ -1,6 +1,8 @@
 //! Words for the plain values that sessions give, from the tables of strings.
 
-use super::{EventKind, LinkError, MarkKind, Stage};
+use crate::session::api::limits::LinkError;
+use crate::session::api::views::EventKind;
+use crate::session::lesson::declarations::{MarkKind, Stage};
 use engine::checks::Kind;
 use engine::i18n::{HomeStrings, Strings, fill};
 use engine::sim::{ENGINE_VERSION, InputError};

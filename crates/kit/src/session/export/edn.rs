@@ -2,7 +2,10 @@
 
 use super::quoted;
 use crate::register;
-use crate::session::{EventKind, Operation, Outcome, Returned, Session};
+use crate::session::api::history::{Operation, Outcome};
+use crate::session::api::session::Session;
+use crate::session::api::views::EventKind;
+use crate::session::lesson::declarations::Returned;
 use engine::i18n::Lang;
 use engine::protocols::register::Reply;
 use engine::sim::{Micros, RecordId};

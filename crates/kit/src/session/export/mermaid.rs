@@ -1,7 +1,7 @@
 //! A sequence diagram of Mermaid.
 
 use super::{Events, put};
-use crate::session::{EventKind, EventRow, SpaceTimeArrow};
+use crate::session::api::views::{EventKind, EventRow, SpaceTimeArrow};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, RecordId};
 use std::collections::BTreeMap;

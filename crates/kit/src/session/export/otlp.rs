@@ -3,7 +3,7 @@
 
 use super::{Events, arrows, quoted};
 use crate::scene::{Span, SpanId, Tint};
-use crate::session::Session;
+use crate::session::api::session::Session;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId};
 

@@ -1,7 +1,7 @@
 //! The limits that can stop a run.
 
-use crate::session::Status;
-use crate::session::state::{STEPS_MAX, WORK_MAX};
+use crate::session::api::limits::{STEPS_MAX, WORK_MAX};
+use crate::session::api::views::Status;
 use engine::i18n::{Lang, say};
 
 /// The limit that stopped a run.

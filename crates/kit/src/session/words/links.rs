@@ -1,6 +1,6 @@
 //! Links in the forms that people share, and error messages for links that cannot be played.
 
-use crate::session::LinkError;
+use crate::session::api::limits::LinkError;
 use engine::i18n::{Lang, say};
 use engine::sim::ENGINE_VERSION;
 

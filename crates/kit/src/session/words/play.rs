@@ -3,8 +3,9 @@
 use super::parse::split_word;
 use super::units::print_rate;
 use super::{Act, NamesOf, ScriptText, TimedAct, describe, print_span};
+use crate::session::api::session::Session;
+use crate::session::api::views::Advance;
 use crate::session::describe::error_words;
-use crate::session::{Advance, Session};
 use core::fmt;
 use engine::i18n::{Lang, Text, text};
 use engine::sim::{Clock, Input, InputError, Latency, Micros, NodeId, PERIOD_MIN, SPAN_MAX};

@@ -1,0 +1,326 @@
+//! The building blocks of lessons: places, roles, requests, story steps, tasks, broken variants.
+
+use crate::scene::{Mark, Point};
+use engine::checks::Watch;
+use engine::i18n::Text;
+use engine::sim::{Input, Lie, Micros, NodeId, Payload, Protocol, Record, World};
+use std::rc::Rc;
+
+/// The life of a fault, which orders the lesson map.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum Stage {
+    /// Keep it from mattering.
+    Prevent,
+    /// Notice it.
+    Detect,
+    /// Find it.
+    Locate,
+    /// Undo it.
+    Recover,
+    /// Decide together in spite of it.
+    Agree,
+}
+
+impl Stage {
+    /// Every stage, in order.
+    pub const ALL: [Self; 5] = [
+        Self::Prevent,
+        Self::Detect,
+        Self::Locate,
+        Self::Recover,
+        Self::Agree,
+    ];
+}
+
+/// A lesson's entry in the lesson map.
+#[derive(Debug)]
+pub struct About {
+    /// Its name in addresses and on the command line.
+    pub id: &'static str,
+    /// Where on the map it is.
+    pub stage: Stage,
+    /// Its title.
+    pub title: Text,
+    /// How long it takes.
+    pub minutes: u16,
+    /// The lessons that it builds on, by their names in addresses.
+    pub after: &'static [&'static str],
+}
+
+/// A node's position and size.
+#[derive(Copy, Clone, PartialEq, Debug)]
+pub struct Place {
+    /// Its middle.
+    pub at: Point,
+    /// Its radius.
+    pub radius: f64,
+}
+
+/// A role that faults can name, such as the leader.
+#[derive(Debug)]
+pub struct Role {
+    /// Its number for [`engine::sim::Target::Role`].
+    pub role: u8,
+    /// Its name in scripts.
+    pub name: &'static str,
+    /// Its name on the page.
+    pub label: Text,
+}
+
+/// The backdrop behind the nodes, and its views in the State tab.
+#[derive(Clone, Default)]
+pub struct Backdrop {
+    /// The marks drawn behind the nodes.
+    pub marks: Rc<[Mark]>,
+    /// The views that the State tab shows in addition to the nodes.
+    pub views: Vec<NodeView>,
+}
+
+impl Role {
+    /// A role by its number, its name in scripts and its name on the page.
+    pub const fn new(role: u8, name: &'static str, label: Text) -> Self {
+        Self { role, name, label }
+    }
+}
+
+/// Something that the reader can have a client ask.
+#[derive(Clone, PartialEq, Debug)]
+pub struct RequestChoice {
+    /// The client.
+    pub node: NodeId,
+    /// A description of the request.
+    pub label: Text,
+    /// The request.
+    pub request: Payload,
+}
+
+/// One way in which the reader can make a node lie.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LieChoice {
+    /// A description of its behaviour.
+    pub label: Text,
+    /// The lie; zero is to be honest.
+    pub lie: Lie,
+}
+
+/// The kind of mark that an event leaves on the timeline.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum MarkKind {
+    /// A fault or a cure.
+    Fault,
+    /// A change of role.
+    Role,
+    /// Something was settled.
+    Commit,
+    /// A client asked or was answered.
+    Client,
+    /// A property was violated.
+    Violation,
+}
+
+/// The condition that a run must meet for a story step to be reached, a prediction to be asked, and so on.
+pub type When<P> = fn(&World<P>, &[Record<P>]) -> bool;
+
+/// The act, if any, that the page offers to perform for the reader in this world.
+pub type Offer<P> = fn(&World<P>) -> Option<Input>;
+
+/// One step of the story. Its words are in the lesson's prose under `story.<id>`.
+pub struct StoryStep<P: Protocol> {
+    /// Its name.
+    pub id: &'static str,
+    /// The event that this step describes; watched for once the previous step has been reached.
+    pub when: When<P>,
+    /// The act that the story performs to trigger the event.
+    pub act: Option<Offer<P>>,
+    /// True when the act is done to a message, and has to wait for one.
+    pub catches: bool,
+    /// True when the step is about metrics over time, so individual messages need not be followed.
+    pub skims: bool,
+}
+
+impl<P: Protocol> StoryStep<P> {
+    /// A step whose messages are worth following.
+    pub const fn new(id: &'static str, when: When<P>, act: Option<Offer<P>>) -> Self {
+        Self {
+            id,
+            when,
+            act,
+            catches: false,
+            skims: false,
+        }
+    }
+
+    /// The step with an act that is done to a message on its way.
+    pub const fn catching(self) -> Self {
+        Self {
+            catches: true,
+            ..self
+        }
+    }
+
+    /// The step with time that goes by quickly.
+    pub const fn skimmed(self) -> Self {
+        Self {
+            skims: true,
+            ..self
+        }
+    }
+}
+
+/// A question asked when the run reaches a certain point. Its text is in the lesson's prose under `predict.<id>`; the
+/// options and the correct answer come from the world.
+pub struct Prediction<P: Protocol> {
+    /// Its name.
+    pub id: &'static str,
+    /// The moment to ask.
+    pub when: When<P>,
+    /// The options at that moment.
+    pub options: fn(&World<P>) -> Vec<Text>,
+    /// The index of the option that comes true, looked for after each step of a clone that runs
+    /// ahead without further faults; `None` until it is decided.
+    pub decided: fn(&World<P>, &[Record<P>]) -> Option<usize>,
+    /// How far to run ahead at most.
+    pub horizon: Micros,
+    /// The option when nothing was decided by then.
+    pub otherwise: usize,
+}
+
+/// A task. Its words are in the lesson's prose under `task.<id>`.
+pub struct Task<P: Protocol> {
+    /// Its name in links and in homework.
+    pub id: &'static str,
+    /// The parameters that it is set in, as (key, value); others are free.
+    pub params: &'static [(&'static str, i64)],
+    /// Witnessed when it is solved.
+    pub goal: Watch<P>,
+    /// A script that solves it; see `session::script` for the form.
+    pub solution: &'static str,
+    /// The tempting wrong move: a script that does not.
+    pub tempting: &'static str,
+}
+
+/// A counterexample: a stored run that refutes a misconception. Its words are in the lesson's prose under
+/// `mistake.<id>`.
+pub struct Refutation<P: Protocol> {
+    /// The mistake.
+    pub id: &'static str,
+    /// The parameters of the run, as (key, value); others are at their defaults.
+    pub params: &'static [(&'static str, i64)],
+    /// The script of acts; see [`crate::session::words`].
+    pub script: &'static str,
+    /// Witnessed in that run: something that the mistake claims is impossible.
+    pub shows: Watch<P>,
+}
+
+/// A known bug (a mutant): how a broken variant is found and demonstrated. Its text is in the lesson's prose under
+/// `variant.<name>`, and the account of a real system with the same bug is under `real.<name>`.
+#[derive(Copy, Clone, Debug)]
+pub struct Breakage {
+    /// The variant: the name of a choice of the parameter `variant`.
+    pub variant: &'static str,
+    /// The parameters that it is looked for in, its own among them, as (key, value); others are at
+    /// their defaults.
+    pub params: &'static [(&'static str, i64)],
+    /// The property that it breaks.
+    pub property: &'static str,
+    /// Within how many runs under random faults, from seed 0 on, the search finds it.
+    pub runs_max: u32,
+    /// The parameters of the stored run, in the same form: it may need fewer nodes.
+    pub shown_in: &'static [(&'static str, i64)],
+    /// The seed of the stored run.
+    pub seed: u64,
+    /// The script of the stored run, the shortest one found; see [`crate::session::words`].
+    pub script: &'static str,
+}
+
+/// One of several short lessons under the roof of one.
+#[derive(Debug)]
+pub struct Track {
+    /// Its title.
+    pub title: Text,
+    /// The parameters that choose it, as (key, value); a run that has them all is of this track.
+    pub params: &'static [(&'static str, i64)],
+}
+
+impl Track {
+    /// Whether a task with these parameters can be solved without leaving the track.
+    pub fn admits(&self, task: &[(&str, i64)]) -> bool {
+        let mut own = self.params.iter();
+        own.all(|(key, value)| task.iter().all(|set| set.0 != *key || set.1 == *value))
+    }
+}
+
+/// The event that triggered a handler.
+#[derive(Debug)]
+pub enum Handled<'a, P: Protocol> {
+    /// The node started.
+    Boot,
+    /// A message arrived.
+    Message(&'a P::Message),
+    /// A timer fired.
+    Timer(&'a P::Timer),
+    /// A user asked something.
+    Request(&'a P::Request),
+}
+
+/// One row of a node's view.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ViewRow {
+    /// The name of the variable, in the paper's words.
+    pub name: &'static str,
+    /// Its value, in words.
+    pub value: String,
+    /// True when it is on disk.
+    pub durable: bool,
+}
+
+/// A node as shown in the State tab.
+#[derive(Clone, PartialEq, Debug)]
+pub struct NodeView {
+    /// Its name.
+    pub name: String,
+    /// Its role, or that it is down.
+    pub role: String,
+    /// Its variables.
+    pub rows: Vec<ViewRow>,
+}
+
+/// The meaning of a reply in an exported history.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum Returned {
+    /// The update took effect.
+    Done,
+    /// The request certainly had no effect.
+    Failed,
+    /// The read found this value, or an empty register.
+    Value(Option<u64>),
+    /// The read found several values. No sequential order explains that result.
+    Conflict,
+}
+
+/// What a card offers to take away. Its words are in the lesson's prose under `without.<card>`.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Without {
+    /// The step of the story.
+    pub card: &'static str,
+    /// The parameters that take it away, as (key, value).
+    pub params: &'static [(&'static str, i64)],
+    /// How long after the card both runs go on, before their outcomes are compared.
+    pub after: Micros,
+}
+
+impl Without {
+    /// The offer of a card.
+    pub const fn new(
+        card: &'static str,
+        params: &'static [(&'static str, i64)],
+        after: Micros,
+    ) -> Self {
+        Self {
+            card,
+            params,
+            after,
+        }
+    }
+}

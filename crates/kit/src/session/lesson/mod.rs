@@ -1,0 +1,11 @@
+//! What a lesson declares: its traits, parameters, story, tasks and experiments.
+
+pub(super) mod declarations;
+pub mod experiment;
+pub(super) mod param_reader;
+pub(super) mod params;
+pub(super) mod recent_events;
+pub(super) mod rule;
+pub(super) mod samples;
+pub(super) mod spans;
+pub(super) mod traits;

@@ -1,0 +1,74 @@
+//! What has happened since the story's last card, for a lesson to choose the subjects of the next from.
+
+use crate::scene::Subject;
+use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
+
+/// The most messages that one sentence points at.
+const TRAILS_MAX: usize = 8;
+
+/// A message that was on its way since the last card.
+#[non_exhaustive]
+pub struct SeenMessage<'a, P: Protocol> {
+    /// Its sender.
+    pub from: NodeId,
+    /// Its receiver.
+    pub to: NodeId,
+    /// Its content.
+    pub payload: &'a P::Message,
+    /// Whether it has arrived.
+    pub arrived: bool,
+    /// Whether it was lost.
+    pub lost: bool,
+    pub(crate) sent: RecordId,
+}
+
+/// The recent events: the run from the story's last card to the present. See [`crate::session::Teaching::pins`].
+#[non_exhaustive]
+pub struct Seen<'a, P: Protocol> {
+    /// The world now.
+    pub world: &'a World<P>,
+    /// The records since that card, in order. Of a long stretch, only the last few thousand.
+    pub records: Vec<&'a Record<P>>,
+    pub(crate) messages: Vec<SeenMessage<'a, P>>,
+    pub(crate) is_reached: bool,
+}
+
+impl<P: Protocol> Seen<'_, P> {
+    /// A subject whose sentence appears when the run has come to the card.
+    pub fn at_end(&self, subject: Subject) -> Option<Subject> {
+        self.is_reached.then_some(subject)
+    }
+
+    /// The latest such message.
+    pub fn message(&self, is: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
+        self.latest(&is, 1)
+    }
+
+    /// Such messages: the latest from each node to each other.
+    pub fn messages(&self, is: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
+        self.latest(&is, TRAILS_MAX)
+    }
+
+    fn latest(&self, is: &dyn Fn(&SeenMessage<'_, P>) -> bool, count: usize) -> Option<Subject> {
+        let (mut ways, mut found) = (Vec::new(), Vec::new());
+        for message in self.messages.iter().rev() {
+            let way = (message.from, message.to);
+            if found.len() < count && way.0 != way.1 && !ways.contains(&way) && is(message) {
+                ways.push(way);
+                found.insert(0, message.sent);
+            }
+        }
+        (!found.is_empty()).then_some(Subject::Messages(found))
+    }
+
+    /// The node that made the latest such note.
+    pub fn noted(&self, is: fn(&P::Note) -> bool) -> Option<NodeId> {
+        self.records
+            .iter()
+            .rev()
+            .find_map(|record| match &record.what {
+                What::Noted { node, note } if is(note) => Some(*node),
+                _ => None,
+            })
+    }
+}

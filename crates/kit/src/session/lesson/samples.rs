@@ -1,0 +1,164 @@
+//! Samples that a run takes of its world for the chart under the stage: taken at regular intervals, and stored only
+//! when they change. A chart therefore reads no records, and a rewound run shows the same values as before.
+
+use engine::sim::{Micros, Protocol, World};
+
+/// Metrics of a world; the lesson defines their meaning.
+pub type Sample = [u32; 3];
+
+/// How often a lesson keeps numbers, and which.
+pub struct Sampling<P: Protocol> {
+    /// How far apart in time.
+    pub every: Micros,
+    /// Takes a sample of a world.
+    pub read: fn(&World<P>) -> Sample,
+}
+
+/// The samples stored along one branch.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Samples {
+    /// From which tick on the numbers were these.
+    kept: Vec<(u64, Sample)>,
+    /// The first tick of which nothing is known.
+    next: u64,
+}
+
+/// The first tick at or after `at`; ticks occur at regular intervals from time zero.
+fn tick_from(at: Micros, every: Micros) -> u64 {
+    at.0.div_ceil(every.0.max(1))
+}
+
+impl Samples {
+    /// The world is about to take a step at the time `until`: it was as it is now at every tick before.
+    pub fn offer(&mut self, until: Micros, every: Micros, read: impl FnOnce() -> Sample) {
+        let end = tick_from(until, every);
+        if end <= self.next {
+            return;
+        }
+        let sample = read();
+        if self.kept.last().is_none_or(|(_, last)| *last != sample) {
+            self.kept.push((self.next, sample));
+        }
+        self.next = end;
+    }
+
+    /// The samples for the ticks before `at`, for a branch that starts there.
+    pub fn before(&self, at: Micros, every: Micros) -> Self {
+        let next = self.next.min(tick_from(at, every));
+        let count = self.kept.partition_point(|(tick, _)| *tick < next);
+        Self {
+            kept: self.kept[..count].to_vec(),
+            next,
+        }
+    }
+}
+
+/// The numbers of a run up to the moment that is shown.
+pub struct Past<'a> {
+    pub(crate) samples: &'a Samples,
+    pub(crate) every: Micros,
+    /// The sample of the current world, and the time since which that world has been unchanged.
+    pub(crate) here: (Sample, Micros),
+    /// The moment that is shown.
+    pub now: Micros,
+}
+
+impl Past<'_> {
+    /// The numbers now.
+    pub fn here(&self) -> Sample {
+        self.here.0
+    }
+
+    /// The numbers at a time in the past, or now; at the last tick before it where it is none.
+    pub fn at(&self, at: Micros) -> Sample {
+        if at >= self.here.1 {
+            return self.here.0;
+        }
+        let tick = at.0 / self.every.0.max(1);
+        self.before(tick + 1).next().unwrap_or_default()
+    }
+
+    /// The numbers before now, the latest first, each as long as it stayed the same once.
+    pub fn changes(&self) -> impl Iterator<Item = Sample> {
+        self.before(tick_from(self.here.1, self.every))
+    }
+
+    /// The samples stored before a tick, newest first.
+    fn before(&self, tick: u64) -> impl Iterator<Item = Sample> {
+        let kept = &self.samples.kept;
+        let count = kept.partition_point(|(from, _)| *from < tick);
+        kept[..count].iter().rev().map(|(_, sample)| *sample)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const EVERY: Micros = Micros(10);
+
+    /// A world whose number grows by one with each step, at these times.
+    fn kept(steps: &[u64]) -> Samples {
+        let mut samples = Samples::default();
+        for (count, at) in (0..).zip(steps) {
+            samples.offer(Micros(*at), EVERY, || [count, 0, 0]);
+        }
+        samples
+    }
+
+    fn past(samples: &Samples, count: u32, since: u64) -> Past<'_> {
+        Past {
+            samples,
+            every: EVERY,
+            here: ([count, 0, 0], Micros(since)),
+            now: Micros(since + 5),
+        }
+    }
+
+    #[test]
+    fn a_tick_shows_the_world_after_all_that_came_before_it() {
+        let samples = kept(&[3, 7, 10, 25, 25, 61]);
+        let past = past(&samples, 6, 61);
+        let read = |at: u64| past.at(Micros(at))[0];
+        assert_eq!([0, 9, 10, 19, 20].map(read), [0, 0, 3, 3, 3]);
+        assert_eq!([30, 60, 61, 70].map(read), [5, 5, 6, 6]);
+    }
+
+    #[test]
+    fn what_does_not_change_is_kept_once() {
+        let mut samples = Samples::default();
+        for at in 1..1_000 {
+            samples.offer(Micros(at * 10), EVERY, || [u32::from(at > 500), 0, 0]);
+        }
+        assert_eq!(samples.kept.len(), 2);
+    }
+
+    #[test]
+    fn a_rewound_run_shows_what_it_showed() {
+        let steps = [3, 7, 10, 25, 25, 61];
+        let all = kept(&steps);
+        for count in 1..steps.len() {
+            let first = kept(&steps[..count]);
+            let since = steps[count - 1];
+            let count = u32::try_from(count).unwrap();
+            let (then, again) = (past(&first, count, since), past(&all, count, since));
+            for at in 0..since + 5 {
+                assert_eq!(then.at(Micros(at)), again.at(Micros(at)), "{count} at {at}");
+            }
+            assert!(then.changes().eq(again.changes()), "{count}");
+        }
+    }
+
+    #[test]
+    fn a_branch_takes_what_came_before_it() {
+        let grown = kept(&[3, 7, 10, 25, 61]).before(Micros(20), EVERY);
+        assert_eq!((grown.kept.len(), grown.next), (2, 2));
+        let mut grown = grown;
+        grown.offer(Micros(40), EVERY, || [9, 0, 0]);
+        let past = past(&grown, 10, 40);
+        assert_eq!(
+            [0, 10, 20, 39].map(|at| past.at(Micros(at))[0]),
+            [0, 3, 9, 9]
+        );
+    }
+}

@@ -1,0 +1,348 @@
+//! The five traits that a lesson implements: its set-up, picture, wording, claims and teaching. A lesson is a type
+//! without a value; each trait is implemented in one file of its folder.
+
+use super::declarations::{
+    About, Backdrop, Breakage, Handled, LieChoice, MarkKind, NodeView, Place, Prediction,
+    Refutation, Role, StoryStep, Task, Track, Without,
+};
+use super::experiment::Experiment;
+use super::params::{Param, Params};
+use super::recent_events::Seen;
+use super::samples::{Past, Sampling};
+use super::spans::ReadSpans;
+use crate::scene::{
+    Capsule, Chart, Fact, Glance, Glyph, NodeKind, Pictogram, SceneSet, Subject, Zone,
+};
+use engine::checks::Watch;
+use engine::checks::linearizable::Judged;
+use engine::explore::Planned;
+use engine::explore::random::Setting;
+use engine::i18n::{Lang, Text};
+use engine::sim::{InFlight, Lie, Micros, NodeId, Protocol, Random, Record, World, WorldConfig};
+
+/// The messages of a lesson's protocol.
+pub type MessageOf<L> = <<L as Lesson>::P as Protocol>::Message;
+/// The timers of a lesson's protocol.
+pub type TimerOf<L> = <<L as Lesson>::P as Protocol>::Timer;
+/// The notes of a lesson's protocol.
+pub type NoteOf<L> = <<L as Lesson>::P as Protocol>::Note;
+/// The requests of a lesson's protocol.
+pub type RequestOf<L> = <<L as Lesson>::P as Protocol>::Request;
+/// The replies of a lesson's protocol.
+pub type ReplyOf<L> = <<L as Lesson>::P as Protocol>::Reply;
+
+/// The set-up: one protocol, its parameters, and the world that a run starts in.
+pub trait Lesson: 'static {
+    /// The algorithm.
+    type P: Protocol;
+
+    /// The lesson's entry in the map.
+    const ABOUT: &'static About;
+    /// A one-sentence summary. It is kept separate because only lesson lists show it.
+    const SUMMARY: Text;
+    /// Its parameters.
+    const PARAMS: &'static [Param];
+    /// The roles that faults can name.
+    const ROLES: &'static [Role] = &[];
+    /// The short lessons under its roof, each chosen by parameters; empty when it is all one.
+    const TRACKS: &'static [Track] = &[];
+    /// How fast virtual time runs when play is first pressed, in thousandths of real time.
+    const SPEED_MILLI: u32;
+    /// When the first client asks in the run that the home page shows, and when that run is held:
+    /// messages are on their way then, none upon a node or a label.
+    const SNAPSHOT_AT: (Micros, Micros) = (Micros::from_ms(210), Micros::from_ms(253));
+    /// Whether searches also crash, pause and partition the clients, and disturb their clocks. This is needed where
+    /// the clients run the algorithm.
+    const CLIENTS_FAIL: bool = false;
+
+    /// The algorithm, configured.
+    fn protocol(params: &Params) -> Self::P;
+    /// The world that a run starts in.
+    fn config(params: &Params, seed: u64) -> WorldConfig;
+    /// Roughly how long the protocol takes to recover from a fault. Random faults occur at this pace, and an
+    /// *eventually* gets many times as long to be satisfied.
+    fn pace(params: &Params) -> Micros {
+        let _ = params;
+        Micros::from_ms(500)
+    }
+    /// The maximum clock drift that random faults may cause in either direction, in parts per million, if the
+    /// lesson's claims depend on bounded drift; `None` if they do not rely on clocks.
+    fn drift_max_ppm(params: &Params) -> Option<i32> {
+        let _ = params;
+        None
+    }
+    /// Those of [`Lesson::ROLES`] that a node can hold with these parameters; the page offers no other.
+    fn roles(params: &Params) -> &'static [Role] {
+        let _ = params;
+        Self::ROLES
+    }
+    /// Whether a value of a parameter means something in a run with these; the page offers no other.
+    fn offers(params: &Params, key: &str, value: i64) -> bool {
+        let _ = (params, key, value);
+        true
+    }
+}
+
+/// The view of a lesson: the contents of the stage and the State tab.
+pub trait Picture: Lesson {
+    /// Cached data that is expensive to compute and stays the same from one backdrop or chart of a run to the next.
+    type Memo: Default;
+    /// The numbers that a run keeps as it goes, for [`Picture::chart`]; `None` for a lesson without a chart.
+    const SAMPLING: Option<Sampling<Self::P>> = None;
+
+    /// The node positions, one per node. The stage stretches them for nodes that are in no zone.
+    fn places(params: &Params) -> Vec<Place>;
+    /// Where the nodes stand on a wide stage and on a tall one, and how large their plates are.
+    fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
+        let _ = (params, lang);
+        Vec::new()
+    }
+    /// What a node is.
+    fn kind(world: &World<Self::P>, id: NodeId, lang: Lang) -> NodeKind {
+        match Self::is_server(world, id) {
+            true => NodeKind::new(Pictogram::Server, lang.pick("Server", "服务器")),
+            false => NodeKind::new(Pictogram::Laptop, lang.pick("Client", "客户端")),
+        }
+    }
+    /// What a node's plate says, the most important first. A plate shows as many as its zone has rows, and always
+    /// those that a card points at. With `None` it shows the badge, the dots and the strip of the glance.
+    fn facts(world: &World<Self::P>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
+        let _ = (world, id, lang);
+        None
+    }
+    /// The sign on a node that has been made to lie.
+    fn lying(lang: Lang) -> &'static str {
+        lang.pick("lies", "说谎")
+    }
+    /// What a message says on the stage. With `None` it shows its letters and their meaning from the glossary.
+    fn capsule(message: &MessageOf<Self>, lang: Lang) -> Option<Capsule> {
+        let _ = (message, lang);
+        None
+    }
+    /// A word or two for a note that the history strip shows, such as `timeout`.
+    fn moment(note: &NoteOf<Self>, lang: Lang) -> Option<&'static str> {
+        let _ = (note, lang);
+        None
+    }
+    /// A node's name, such as `S1`.
+    fn name(world: &World<Self::P>, id: NodeId) -> String;
+    /// True for servers, which partitions are made of; false for clients and the like.
+    fn is_server(world: &World<Self::P>, id: NodeId) -> bool;
+    /// Whether the stage draws the link between two nodes while nothing is on it and nothing is
+    /// wrong with it; among many nodes most links would only be in the way.
+    fn is_linked(world: &World<Self::P>, a: NodeId, b: NodeId) -> bool {
+        let _ = (world, a, b);
+        true
+    }
+    /// A node as shown on the stage; also called for a node that is down (using its disk).
+    fn glance(world: &World<Self::P>, id: NodeId, lang: Lang) -> Glance;
+    /// A node as shown in the State tab; names and values use the paper's terms.
+    fn inspect(world: &World<Self::P>, id: NodeId, lang: Lang) -> NodeView;
+    /// The cache key of the backdrop: it changes whenever the backdrop does. While the run goes forward,
+    /// and the key and the language stay the same, the run keeps the backdrop that it has.
+    fn backdrop_key(world: &World<Self::P>) -> u64 {
+        let _ = world;
+        0
+    }
+    /// The backdrop behind the nodes, and its views in the State tab.
+    fn backdrop(world: &World<Self::P>, memo: &mut Self::Memo, lang: Lang) -> Backdrop {
+        let _ = (world, memo, lang);
+        Backdrop::default()
+    }
+    /// The chart shown under the stage during such a run; `None` if there is none. Its presence depends only on the
+    /// parameters, because the page reserves the space.
+    fn chart(
+        world: &World<Self::P>,
+        past: &Past<'_>,
+        memo: &mut Self::Memo,
+        lang: Lang,
+    ) -> Option<Chart> {
+        let _ = (world, past, memo, lang);
+        None
+    }
+    /// The sets of nodes that the stage shows, such as quorums.
+    fn sets(world: &World<Self::P>, lang: Lang) -> Vec<SceneSet> {
+        let _ = (world, lang);
+        Vec::new()
+    }
+    /// Whether a message is of those that go on all the time, such as a heartbeat, which a story does not wait
+    /// for.
+    fn is_background(world: &World<Self::P>, message: &InFlight<Self::P>) -> bool {
+        let _ = (world, message);
+        false
+    }
+    /// How a message looks.
+    fn glyph(message: &MessageOf<Self>) -> Glyph;
+    /// How to derive the waterfall's spans from a run's records; `None` if there are no spans.
+    fn spans() -> Option<ReadSpans<Self::P>> {
+        None
+    }
+}
+
+/// The formatting of a lesson: everything that happens, in words, and the words of scripts.
+pub trait Wording: Lesson {
+    /// Describes a message.
+    fn message(message: &MessageOf<Self>, lang: Lang) -> String;
+    /// Describes a note.
+    fn note(world: &World<Self::P>, note: &NoteOf<Self>, lang: Lang) -> String;
+    /// The mark that a note leaves on the timeline, when it leaves one.
+    fn mark(note: &NoteOf<Self>) -> Option<MarkKind>;
+    /// The name of a timer.
+    fn timer(timer: &TimerOf<Self>, lang: Lang) -> String;
+    /// Describes a request.
+    fn request(request: &RequestOf<Self>, lang: Lang) -> String;
+    /// Describes a reply.
+    fn reply(reply: &ReplyOf<Self>, lang: Lang) -> String;
+    /// Parses a request from command-line text, such as `put x 1`.
+    fn parse_request(words: &str) -> Option<RequestOf<Self>>;
+    /// The command-line text for a request: the inverse of `parse_request`.
+    fn print_request(request: &RequestOf<Self>) -> String;
+    /// A request in an exported history. Checkers understand `put x 1`, `get x`, `cas x 1 2`, `add 1`, `sub 1` and `read`.
+    /// See also [`Wording::accounts`].
+    fn export_request(request: &RequestOf<Self>) -> String {
+        Self::print_request(request)
+    }
+    /// The meaning of a reply in an exported history. Without one, the export uses the reply's English text.
+    fn export_reply(_: &ReplyOf<Self>) -> Option<crate::session::lesson::declarations::Returned> {
+        None
+    }
+    /// The number of accounts and the opening balance of each, if the clients use a bank. An exported history then
+    /// translates `move 5 1>2`, `share 6 1` and `audit`, whose reply ends with the total.
+    fn accounts(_: &Params) -> Option<(u16, i32)> {
+        None
+    }
+    /// Examples of the requests that [`Teaching::requests`] does not offer at the start of such a run, each after its
+    /// node: `C1 rm a`. `netsplit lessons` lists both.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn more_requests(_: &Params) -> &'static [&'static str] {
+        &[]
+    }
+    /// How a node can be made to lie now; empty where lying means nothing.
+    fn lies(world: &World<Self::P>, node: NodeId) -> Vec<LieChoice> {
+        let _ = (world, node);
+        Vec::new()
+    }
+    /// Describes a node's behaviour under this lie, as in "it answers wrongly"; `None` if there is no description.
+    fn lie(world: &World<Self::P>, lie: Lie, lang: Lang) -> Option<String> {
+        let _ = (world, lie, lang);
+        None
+    }
+    /// Parses a lie from command-line text.
+    fn parse_lie(world: &World<Self::P>, words: &str) -> Option<Lie> {
+        let _ = (world, words);
+        None
+    }
+    /// The words that `parse_lie` reads as this lie, when it has some.
+    fn print_lie(world: &World<Self::P>, lie: Lie) -> Option<String> {
+        let _ = (world, lie);
+        None
+    }
+    /// The function of the protocol's source that handles something at a node, for the Code tab:
+    /// its name, or `file::name` where an earlier file has a function of that name. Best the one
+    /// that the paper describes, rather than the one that calls it.
+    fn handler(
+        world: &World<Self::P>,
+        node: NodeId,
+        handled: Handled<'_, Self::P>,
+    ) -> &'static str {
+        let _ = (world, node);
+        match handled {
+            Handled::Boot => "boot",
+            Handled::Message(_) => "on_message",
+            Handled::Timer(_) => "on_timer",
+            Handled::Request(_) => "on_request",
+        }
+    }
+}
+
+/// The protocol's properties, and how its broken variants are found.
+pub trait Claims: Lesson {
+    /// The broken variants, in the order of the parameter's choices.
+    const BREAKAGES: &'static [Breakage];
+    /// The memory that one request may leave in nodes and monitors. The default suits a replicated log. With less, a
+    /// long run keeps more copies of its state, and seeks faster.
+    const REQUEST_BYTES: usize = 2_400;
+    /// The work that one request counts as. The default allows for logs and monitors that scan earlier requests.
+    const REQUEST_WORK: u64 = 400;
+    /// Sets of options under which every property must hold too. `netsplit fuzz all` runs each set.
+    const SAFE_OPTIONS: &'static [&'static [(&'static str, i64)]] = &[];
+
+    /// The properties that a run with these parameters claims, with nothing seen of it yet.
+    fn properties(params: &Params) -> Vec<Watch<Self::P>>;
+    /// Faults that the lesson claims to survive, and that random plans lack otherwise, such as a lost disk. They are
+    /// drawn from `random` for the nodes of `setting`, and lie before its `faults_for`.
+    fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
+        let _ = (params, setting, random);
+        Vec::new()
+    }
+    /// The work of its monitors after one step, where that grows with the state. One unit is about 250 ns. It counts
+    /// towards the limit of a run.
+    fn step_work(_: &World<Self::P>) -> u64 {
+        0
+    }
+    /// The memory of any state that grows without requests, in units of about 200 bytes. A run keeps fewer copies of a
+    /// heavy world for rewinding.
+    fn weight(_: &World<Self::P>) -> usize {
+        0
+    }
+    /// Whether the replies to clients in these records could have come from a single copy of the lesson's data,
+    /// accessed by one client at a time; `None` if there is no data that clients read and write. At most `limit`
+    /// configurations are explored per key. The lesson need not guarantee this property.
+    fn linearizable(
+        records: &mut dyn Iterator<Item = &Record<Self::P>>,
+        limit: u64,
+    ) -> Option<Judged> {
+        let _ = (records, limit);
+        None
+    }
+    /// Groups of interchangeable nodes: handlers and properties distinguish them only by number, and all per-node
+    /// data is keyed by node number (not by position in a list). The explorer then visits just one of each set of
+    /// states that differ only in node names.
+    fn alike(world: &World<Self::P>) -> Vec<Vec<NodeId>> {
+        let _ = world;
+        Vec::new()
+    }
+}
+
+/// The teaching: the story, the questions, the tasks, the mistakes and the experiments.
+pub trait Teaching: Lesson {
+    /// The experiments that the lesson runs on its own code. Their text is in the prose under `experiment.<id>`.
+    const EXPERIMENTS: &'static [Experiment] = &[];
+
+    /// The cards that offer *Replay without …*. A lesson that has any gives an [`Teaching::outcome`].
+    const WITHOUT: &'static [Without] = &[];
+
+    /// The subject of each numbered sentence of a card, or `None` while its event has yet to happen. It is asked on
+    /// the way to the card, and at it. A card without pins outlines the node at which its event happened.
+    fn pins(card: &str, seen: &Seen<'_, Self::P>) -> Vec<Option<Subject>> {
+        let _ = (card, seen);
+        Vec::new()
+    }
+    /// How a run of *Replay without …* from this card ended, in a few words.
+    fn outcome(card: &str, world: &World<Self::P>, lang: Lang) -> String {
+        let _ = (card, world, lang);
+        String::new()
+    }
+    /// The story of a run with these parameters, in order. Steps of different tracks have
+    /// different names.
+    fn story(params: &Params) -> Vec<StoryStep<Self::P>>;
+    /// The questions of a run with these parameters. Questions of different tracks have different
+    /// names.
+    fn predictions(params: &Params) -> Vec<Prediction<Self::P>>;
+    /// The tasks.
+    fn tasks() -> Vec<Task<Self::P>>;
+    /// The runs that refute the common mistakes.
+    fn refutations() -> Vec<Refutation<Self::P>>;
+    /// Schedules from reports about real systems, stored as `published.<id>`.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn published() -> Vec<Refutation<Self::P>> {
+        Vec::new()
+    }
+    /// The requests that clients can be made to send now, each with its client.
+    fn requests(world: &World<Self::P>) -> Vec<(NodeId, RequestOf<Self>)>;
+}
+
+/// A complete lesson, as a run needs it.
+pub trait Taught: Lesson + Picture + Wording + Claims + Teaching {}
+
+impl<L: Lesson + Picture + Wording + Claims + Teaching> Taught for L {}

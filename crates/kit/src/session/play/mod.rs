@@ -1,0 +1,7 @@
+//! What plays a run: the story player, runs side by side, and stored runs.
+
+pub(super) mod side_by_side;
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) mod stored;
+pub(super) mod story_player;
+mod without;

@@ -1,0 +1,168 @@
+//! Stored runs: the solutions of tasks, and the runs that refute mistakes.
+
+use crate::session::api::session::Session;
+use crate::session::lesson::declarations::{Breakage, Refutation};
+use crate::session::lesson::params::Params;
+use crate::session::lesson::traits::Taught;
+use crate::session::run::any_run::AnyRun;
+use crate::session::run::typed::Run;
+use crate::session::search::start::quiet_for;
+use crate::session::words::{NamesOf, parse, play};
+use engine::checks::{Kind, Verdict, Watch};
+use engine::sim::{Protocol, World};
+use std::borrow::Cow;
+
+/// The seed of stored runs, unless they need another.
+const SEED: u64 = 1;
+
+/// A run that a lesson carries, by the name of what it belongs to: `task.<id>` for the solution
+/// of a task, `mistake.<id>` for the refutation of a mistake, `variant.<name>` for what shows a
+/// broken variant, `published.<id>` for a schedule from a report about a real system.
+pub struct StoredRun<P: Protocol> {
+    /// Its name.
+    pub name: String,
+    /// The parameters of the run, as (key, value); others are at their defaults.
+    pub params: Cow<'static, [(&'static str, i64)]>,
+    /// The seed of the run.
+    pub seed: u64,
+    /// The script of acts; see [`crate::session::words`].
+    pub script: &'static str,
+    /// The behaviour that it demonstrates.
+    pub shows: Watch<P>,
+}
+
+impl<P: Protocol> StoredRun<P> {
+    /// Every stored run of a lesson.
+    pub fn all<L: Taught<P = P>>() -> Vec<Self> {
+        let tasks = L::tasks().into_iter().map(|task| Self {
+            name: format!("task.{}", task.id),
+            params: task.params.into(),
+            seed: SEED,
+            script: task.solution,
+            shows: task.goal,
+        });
+        let named = |kind: &'static str| {
+            move |run: Refutation<P>| Self {
+                name: format!("{kind}.{}", run.id),
+                params: run.params.into(),
+                seed: SEED,
+                script: run.script,
+                shows: run.shows,
+            }
+        };
+        let refutations = L::refutations().into_iter().map(named("mistake"));
+        let published = L::published().into_iter().map(named("published"));
+        let breakages = L::BREAKAGES.iter().filter_map(Self::breaking::<L>);
+        tasks
+            .chain(refutations)
+            .chain(breakages)
+            .chain(published)
+            .collect()
+    }
+
+    /// The run that shows a broken variant; `None` when the property that it names is not claimed.
+    fn breaking<L: Taught<P = P>>(breakage: &Breakage) -> Option<Self> {
+        let mut properties = L::properties(&params_of::<L>(breakage.params)).into_iter();
+        Some(Self {
+            name: format!("variant.{}", breakage.variant),
+            params: breakage.shown_in.into(),
+            seed: breakage.seed,
+            script: breakage.script,
+            shows: properties.find(|watch| watch.id == breakage.property)?,
+        })
+    }
+
+    /// The run, played to its end.
+    ///
+    /// # Panics
+    /// When the run is not sound, which a test of every stored run excludes.
+    fn played<L: Taught<P = P>>(&self, script: &str) -> AnyRun {
+        let run = Run::<L>::new(params_of::<L>(&self.params), self.seed);
+        played(
+            run.expect("a stored run has parameters of its lesson").any,
+            script,
+        )
+    }
+
+    /// The run as a link, at its end.
+    ///
+    /// # Panics
+    /// When the run is not sound or too long for a link, which a test of every stored run excludes.
+    pub fn link<L: Taught<P = P>>(&self) -> String {
+        let run = self.played::<L>(self.script);
+        run.link().expect("a stored run fits into a link")
+    }
+
+    /// Whether the control run shows the same behaviour, in which case the stored run proves nothing. For a broken
+    /// variant, the control run has the same acts and the correct protocol; for any other run, it has no acts.
+    pub fn shown_by_control<L: Taught<P = P>>(&self) -> bool {
+        if !self.name.starts_with("variant.") {
+            return self.shown_by::<L>("3s end");
+        }
+        let is_other = |pair: &&(&'static str, i64)| pair.0 != "variant";
+        let params: Vec<_> = self.params.iter().filter(is_other).copied().collect();
+        let sound = Self {
+            name: self.name.clone(),
+            params: params.into(),
+            shows: self.shows.clone(),
+            ..*self
+        };
+        sound.shown_by::<L>(&timed(self.script))
+    }
+
+    /// Whether `script`, played in place of the run's own, demonstrates the intended behaviour.
+    pub fn shown_by<L: Taught<P = P>>(&self, script: &str) -> bool {
+        let run = self.played::<L>(script);
+        let script = run.script();
+        let mut world = World::new(
+            L::protocol(run.params()),
+            L::config(run.params(), self.seed),
+        );
+        let mut shows = self.shows.clone();
+        let mut records = Vec::new();
+        while world.steps() < run.status().step {
+            records.clear();
+            match script.at_step(world.steps()) {
+                Some(entry) => world.apply(&entry.input, entry.at, &mut records),
+                None if world.step(&mut records) => {}
+                None => break,
+            }
+            shows.observe(&world, &records);
+        }
+        match shows.kind {
+            Kind::Eventually => {
+                let quiet = run.status().now - script.quiet_from();
+                shows.verdict == Verdict::Pending && quiet >= quiet_for(L::pace(run.params()))
+            }
+            Kind::Always | Kind::Sometimes => shows.is_settled(),
+        }
+    }
+}
+
+fn played(run: AnyRun, script: &str) -> AnyRun {
+    let mut run = run.started();
+    run.set_questions(false);
+    let script = parse(script, &NamesOf(&run)).expect("a stored script is sound");
+    play(&mut run, &script).expect("a stored script can be played");
+    run.set_questions(true);
+    run
+}
+
+/// A script without its numbers of steps. The correct protocol takes other steps: only the times are the same.
+fn timed(script: &str) -> String {
+    let timed = |line: &str| match line.split_once(' ') {
+        Some((step, rest)) if step.starts_with('@') => format!("{rest}\n"),
+        _ => format!("{line}\n"),
+    };
+    script.lines().map(timed).collect()
+}
+
+/// The parameters of a stored run.
+///
+/// # Panics
+/// When they are not parameters of the lesson, which a test of every stored run excludes.
+fn params_of<L: Taught>(pairs: &[(&str, i64)]) -> Params {
+    let specs = L::PARAMS;
+    let params = Params::defaults(specs).with_each(specs, pairs);
+    params.expect("a stored run has parameters of its lesson")
+}

@@ -1,0 +1,471 @@
+//! A run with its branches: stepping, seeking, injecting.
+
+use super::checkpoints::Checkpoints;
+use super::link::Shared;
+use super::replay::Replay;
+use super::span_cache::SpanCache;
+use crate::scene::Zone;
+use crate::session::api::limits::{LinkError, STEPS_MAX, WORK_STRIDE};
+use crate::session::api::views::{Answer, TaskView, TimelineMark};
+use crate::session::lesson::declarations::{About, Backdrop, MarkKind, Place, Role, Without};
+use crate::session::lesson::params::{Param, Params};
+use crate::session::lesson::samples::Samples;
+use crate::session::script::{Entry, INPUTS_MAX, Script};
+use crate::session::view::paths::Paths;
+use crate::session::world::monitored::Landmarks;
+use crate::session::world::state::State;
+use crate::session::world::trace::Trace;
+use engine::i18n::Lang;
+use engine::sim::{Input, InputError, Micros, NodeId};
+use litemap::LiteMap;
+use std::cell::RefCell;
+use xxhash_rust::xxh64::Xxh64;
+
+/// The most branches that a run keeps.
+pub const BRANCHES_MAX: usize = 64;
+
+/// One branch of a run: a script, and its results as far as it has been run.
+pub(crate) struct Branch {
+    pub name: String,
+    pub parent: Option<(usize, u32, Micros)>,
+    pub script: Script,
+    pub trace: Box<dyn Trace>,
+    pub steps: u32,
+    pub known_until: Micros,
+    pub landmarks: Landmarks,
+    /// The data for the chart under the stage.
+    pub samples: Samples,
+    checkpoints: Checkpoints<State>,
+}
+
+/// What a lesson says of a run with its parameters, and which never changes.
+pub(super) struct Facts {
+    pub about: &'static About,
+    pub specs: &'static [Param],
+    /// Every role that a script can name.
+    pub all_roles: &'static [Role],
+    /// Those that the page offers.
+    pub roles: &'static [Role],
+    pub speed_milli: u32,
+    /// How far apart in time the numbers of its chart are; `None` without a chart.
+    pub sampled_every: Option<Micros>,
+    pub has_spans: bool,
+    pub accounts: Option<(u16, i32)>,
+    #[cfg(not(target_arch = "wasm32"))]
+    pub more_requests: &'static [&'static str],
+    pub places: Vec<Place>,
+    pub zones: fn(&Params, Lang) -> Vec<Zone>,
+    pub without: &'static [Without],
+    /// The tasks, none of them solved.
+    pub tasks: Vec<TaskView>,
+}
+
+/// A run of any lesson.
+pub(crate) struct AnyRun {
+    pub(super) facts: Facts,
+    pub(crate) params: Params,
+    pub(crate) seed: u64,
+    pub(super) paths: Paths,
+    pub(super) branches: Vec<Branch>,
+    pub(super) current: usize,
+    pub(crate) state: State,
+    pub(crate) now: Micros,
+    pub(super) questions: bool,
+    pub(super) story_stops: bool,
+    pub(super) violation_stops: bool,
+    /// The questions that were passed over: each with the step that it came up with.
+    pub(super) passed: Vec<(usize, u32)>,
+    pub(super) answers: LiteMap<(usize, u32), Answer>,
+    /// The last backdrop, with its key and language: the page renders it only when its pointer changes.
+    pub(super) backdrop: RefCell<Option<((u64, Lang), Backdrop)>>,
+    /// The part of its link that has yet to be replayed.
+    pub(super) replay: Option<Replay>,
+    digest_cache: RefCell<DigestCache>,
+    pub(super) span_cache: RefCell<SpanCache>,
+}
+
+/// A digest that was begun, to go on with when the run has grown.
+struct DigestCache {
+    branch: usize,
+    records: u32,
+    hasher: Xxh64,
+    /// The hasher at each multiple of [`DIGEST_STRIDE`] records, so that a step back need not hash the whole run.
+    earlier: Vec<Xxh64>,
+}
+
+const DIGEST_STRIDE: u32 = 8_192;
+
+impl AnyRun {
+    /// A run in which nothing has happened yet.
+    pub(super) fn new(
+        facts: Facts,
+        params: Params,
+        seed: u64,
+        state: State,
+        trace: Box<dyn Trace>,
+    ) -> Self {
+        let branch = Branch {
+            name: String::new(),
+            parent: None,
+            script: Script::default(),
+            trace,
+            steps: 0,
+            known_until: Micros::ZERO,
+            landmarks: Landmarks::default(),
+            samples: Samples::default(),
+            checkpoints: Checkpoints::new(state.clone()),
+        };
+        Self {
+            facts,
+            paths: Paths::default(),
+            params,
+            seed,
+            branches: vec![branch],
+            current: 0,
+            state,
+            now: Micros::ZERO,
+            questions: true,
+            story_stops: false,
+            violation_stops: false,
+            passed: Vec::new(),
+            answers: LiteMap::new(),
+            backdrop: RefCell::default(),
+            replay: None,
+            digest_cache: RefCell::new(DigestCache {
+                branch: 0,
+                records: 0,
+                hasher: Xxh64::new(0),
+                earlier: vec![Xxh64::new(0)],
+            }),
+            span_cache: RefCell::new(SpanCache::new(0, Lang::default())),
+        }
+    }
+
+    #[inline(never)]
+    pub fn boxed(self) -> Box<dyn crate::session::api::session::Session> {
+        Box::new(self)
+    }
+
+    /// The run once everything that happens at time zero has happened: its nodes have started.
+    pub fn started(mut self) -> Self {
+        while self.next_at() == Some(Micros::ZERO) && self.step_once() {}
+        self
+    }
+
+    /// Lets time pass up to `at`, or to the next step if that is sooner.
+    pub(super) fn wait_until(&mut self, at: Micros) {
+        // A link may name any time; where nothing more happens, an hour is long enough.
+        let idle_until = self.state.at.now + Micros::from_s(3_600);
+        self.set_now(at.min(self.next_at().unwrap_or(idle_until)));
+    }
+
+    pub(crate) fn branch(&self) -> &Branch {
+        &self.branches[self.current]
+    }
+
+    pub(super) fn next_at(&self) -> Option<Micros> {
+        self.state.next_at(&self.branch().script)
+    }
+
+    /// True when this branch's known history or its script extends beyond the present moment.
+    pub(super) fn in_past(&self) -> bool {
+        let (branch, steps) = (self.branch(), self.state.at.steps);
+        steps < branch.steps
+            || branch
+                .script
+                .0
+                .last()
+                .is_some_and(|entry| entry.step >= steps)
+    }
+
+    pub(super) fn set_now(&mut self, at: Micros) {
+        self.now = at.min(Micros::END).max(self.state.at.now);
+        let branch = &mut self.branches[self.current];
+        branch.known_until = branch.known_until.max(self.now);
+    }
+
+    /// Takes one step, and learns from it when it is new.
+    pub(super) fn step_once(&mut self) -> bool {
+        if self.state.is_at_limit() {
+            return false;
+        }
+        if let Some(every) = self.facts.sampled_every {
+            self.sample(every);
+        }
+        let (state, branch) = (&mut self.state, &mut self.branches[self.current]);
+        let (work, violations) = (state.work(), state.at.violations);
+        if !state.step(&branch.script) {
+            return false;
+        }
+        let (steps, at) = (state.at.steps, state.at.now);
+        branch
+            .checkpoints
+            .offer(steps, state, |state| state.world.weight(state.at.requests));
+        if steps > branch.steps {
+            branch.steps = steps;
+            if state.work() > work && state.work() / WORK_STRIDE > work / WORK_STRIDE {
+                branch.checkpoints.pin(steps, state);
+            }
+            state.world.keep(&mut *branch.trace, &mut branch.landmarks);
+            if state.at.violations > violations {
+                let (step, kind) = (steps - 1, MarkKind::Violation);
+                branch.landmarks.marks.push(TimelineMark { step, at, kind });
+            }
+        }
+        self.now = at;
+        if at.0 > branch.known_until.0 {
+            branch.known_until = at;
+        }
+        true
+    }
+
+    /// Keeps the numbers of the world before it takes a step that was never taken.
+    fn sample(&mut self, every: Micros) {
+        let until = self.next_at();
+        let branch = &mut self.branches[self.current];
+        if let Some(until) = until.filter(|_| self.state.at.steps >= branch.steps) {
+            branch
+                .samples
+                .offer(until, every, || self.state.world.sample());
+        }
+    }
+
+    /// The moment after the next step that leaves a mark on the timeline, or after the last if
+    /// nothing is left after it; looked for on a clone, so that a run in which nothing more is worth
+    /// seeing stays where it is. `None` when there is none within `steps_max`.
+    pub(super) fn look_for_interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
+        let mut ahead = self.state.clone();
+        for steps in 0..steps_max {
+            let violations = ahead.at.violations;
+            let is_end = ahead.is_at_limit()
+                || ahead.work() > self.state.work() + WORK_STRIDE
+                || !ahead.step(&self.branch().script);
+            let here = (ahead.at.steps, ahead.at.now);
+            if is_end {
+                return (steps > 0).then_some(here);
+            }
+            if ahead.world.is_marked() || ahead.at.violations > violations {
+                return Some(here);
+            }
+        }
+        None
+    }
+
+    /// Goes to the moment right after `steps` steps, or as near to it as the run gets.
+    pub(super) fn go_to(&mut self, steps: u32) {
+        self.restore_before(steps);
+        while self.state.at.steps < steps {
+            if !self.step_once() {
+                break;
+            }
+        }
+        self.now = self.state.at.now;
+    }
+
+    /// Takes up the latest checkpoint at or before `steps`, unless the present state is nearer.
+    fn restore_before(&mut self, steps: u32) {
+        let here = self.state.at.steps;
+        if let Some((kept, state)) = self.branch().checkpoints.before(steps)
+            && (here > steps || kept > here)
+        {
+            self.state = (*state).clone();
+            // Another branch may come to the same key with other content.
+            self.backdrop.take();
+        }
+    }
+
+    /// Does something at the present moment; in the past, on a new branch.
+    pub(super) fn do_input(&mut self, input: Input) -> Result<(), InputError> {
+        self.check_input(&input)?;
+        if self.in_past() {
+            self.start_branch();
+        }
+        let entry = Entry {
+            step: self.state.at.steps,
+            at: self.now,
+            input,
+        };
+        self.branches[self.current].script.0.push(entry);
+        self.step_once();
+        Ok(())
+    }
+
+    pub(super) fn check_input(&self, input: &Input) -> Result<(), InputError> {
+        self.state.world.check(input)?;
+        if self.state.is_at_limit() {
+            return Err(InputError::AtLimit);
+        }
+        let inputs = self.branch().script.count_before(self.state.at.steps);
+        let branch_needed = self.in_past() && self.branches.len() >= BRANCHES_MAX;
+        if inputs >= INPUTS_MAX || branch_needed {
+            Err(InputError::TooMany)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn start_branch(&mut self) {
+        let steps = self.state.at.steps;
+        let branch = self.branch();
+        let Landmarks { marks, power } = &branch.landmarks;
+        let grown = Branch {
+            name: String::new(),
+            parent: Some((self.current, steps, self.now)),
+            script: branch.script.before(steps),
+            trace: branch.trace.prefix(self.state.at.records),
+            steps,
+            known_until: self.now,
+            landmarks: Landmarks {
+                marks: marks
+                    .iter()
+                    .filter(|mark| mark.step < steps)
+                    .cloned()
+                    .collect(),
+                power: power[..power.partition_point(|change| change.0 < steps)].to_vec(),
+            },
+            samples: branch
+                .samples
+                .before(self.now, self.facts.sampled_every.unwrap_or(Micros::MAX)),
+            checkpoints: branch.checkpoints.prefix(steps),
+        };
+        self.branches.push(grown);
+        self.current = self.branches.len() - 1;
+    }
+
+    /// See [`crate::session::Session::adopt`].
+    pub(super) fn adopt_link(&mut self, link: &str) -> Result<bool, LinkError> {
+        let shared = Shared::decode(link)?;
+        let is_like = shared.lesson == self.facts.about.id
+            && shared.params.brief(self.facts.specs) == self.params.brief(self.facts.specs)
+            && shared.seed == self.seed;
+        if !is_like || self.branches.len() >= BRANCHES_MAX {
+            return Ok(false);
+        }
+        let (own, other) = (&self.branch().script.0, &shared.script.0);
+        let same = own.iter().zip(other).take_while(|(a, b)| a == b).count();
+        let parting = own.get(same).into_iter().chain(other.get(same));
+        let parting = parting.map(|entry| entry.step).min();
+        let (here, now) = (self.state.at.steps, self.now);
+        let from = here.min(parting.unwrap_or(shared.steps_known));
+        if from < here {
+            self.go_to(from);
+        }
+        self.start_branch();
+        self.branches[self.current].script = shared.script;
+        // So that the timeline knows it to its end.
+        self.go_to(shared.steps_known.min(STEPS_MAX));
+        self.wait_until(shared.known_until);
+        self.go_to(from);
+        if from == here {
+            self.set_now(now);
+        }
+        Ok(true)
+    }
+
+    /// Shows another branch at the present moment if both have it, else where they part.
+    pub(super) fn show_branch(&mut self, id: usize) -> bool {
+        if id >= self.branches.len() {
+            return false;
+        }
+        let (steps, now) = (self.state.at.steps, self.now);
+        let shared = self.shared_steps(self.current, id);
+        let parting = steps > shared;
+        self.current = id;
+        if parting {
+            self.go_to(shared);
+        } else {
+            self.go_to(steps);
+            self.set_now(now);
+        }
+        true
+    }
+
+    /// How many steps two branches have in common.
+    fn shared_steps(&self, a: usize, b: usize) -> u32 {
+        if a == b {
+            return u32::MAX;
+        }
+        // The branch with the larger number is never the other's ancestor.
+        let (young, old) = (a.max(b), a.min(b));
+        match self.branches[young].parent {
+            Some((parent, step, _)) => step.min(self.shared_steps(parent, old)),
+            None => 0,
+        }
+    }
+
+    /// The digest of the records up to the present moment.
+    pub(super) fn digest_now(&self) -> u64 {
+        let upto = self.state.at.records;
+        let cache = &mut *self.digest_cache.borrow_mut();
+        if cache.branch != self.current {
+            cache.earlier.truncate(1);
+            (cache.branch, cache.records) = (self.current, u32::MAX);
+        }
+        let place = (upto / DIGEST_STRIDE).min(cache.earlier.len() as u32 - 1);
+        if !(place * DIGEST_STRIDE..=upto).contains(&cache.records) {
+            cache.records = place * DIGEST_STRIDE;
+            cache.hasher = cache.earlier[place as usize].clone();
+        }
+        while cache.records < upto {
+            let next = cache.earlier.len() as u32 * DIGEST_STRIDE;
+            self.branch()
+                .trace
+                .extend_digest(&mut cache.hasher, cache.records, next.min(upto));
+            cache.records = next.min(upto);
+            if cache.records == next {
+                cache.earlier.push(cache.hasher.clone());
+            }
+        }
+        cache.hasher.digest()
+    }
+
+    /// The intervals within a window during which a branch's nodes were down, up to the given step count and time.
+    pub(super) fn down_spans(
+        &self,
+        (branch, steps, now): (usize, u32, Micros),
+        (from, until): (Micros, Micros),
+    ) -> Vec<(NodeId, Micros, Micros)> {
+        let until = until.min(now);
+        let mut open: LiteMap<NodeId, Micros> = LiteMap::new();
+        let mut spans = Vec::new();
+        for &(_, at, node, up) in self.branches[branch]
+            .landmarks
+            .power
+            .iter()
+            .take_while(|change| change.0 < steps)
+        {
+            if !up {
+                open.insert(node, at);
+            } else if let Some(since) = open.remove(&node) {
+                spans.push((node, since, at));
+            }
+        }
+        spans.extend(open.iter().map(|(node, since)| (*node, *since, until)));
+        spans.retain(|(_, since, to)| *since <= until && *to >= from);
+        spans
+    }
+
+    pub(super) fn shared(&self) -> Shared {
+        let step = self.state.at.steps;
+        Shared {
+            lesson: self.facts.about.id.to_owned(),
+            params: self.params.brief(self.facts.specs),
+            seed: self.seed,
+            script: self.branch().script.clone(),
+            step,
+            now: self.now,
+            steps_known: self.branch().steps,
+            known_until: self.branch().known_until,
+        }
+    }
+
+    /// True when the last step brought up a question that is still unanswered.
+    pub(super) fn question_just_came(&self) -> bool {
+        let step = self.state.at.steps;
+        let is_open = |index| {
+            !self.answers.contains_key(&(index, step)) && !self.passed.contains(&(index, step))
+        };
+        let asked = &self.state.at.asked;
+        self.questions && (0..asked.len()).any(|index| asked[index] == Some(step) && is_open(index))
+    }
+}

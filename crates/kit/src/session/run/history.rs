@@ -1,0 +1,56 @@
+//! The client history: requests and their replies. It is read from the trace, so it rewinds with the run.
+
+use super::any_run::AnyRun;
+use crate::session::api::history::{Moment, Operation, Outcome};
+use crate::session::world::trace::Plain;
+use engine::i18n::Lang;
+use engine::sim::NodeId;
+
+impl AnyRun {
+    /// See [`crate::session::Session::history`].
+    pub(crate) fn history_now(&self, count: usize, lang: Lang) -> Vec<Operation> {
+        let trace = &self.branch().trace;
+        let mut found = Vec::new();
+        // Going backwards, a reply is seen before its request.
+        let mut ends: Vec<(NodeId, u64, Moment)> = Vec::new();
+        for head in trace.range(0, self.state.at.records).rev() {
+            if found.len() >= count {
+                break;
+            }
+            let moment = Moment {
+                record: head.id,
+                step: head.step,
+                at: head.at,
+            };
+            match head.what {
+                Plain::Replied { client, op, .. } => ends.push((client, op, moment)),
+                Plain::Invoked { client, op } => {
+                    // Take the last one pushed: a client whose disk was wiped restarts its numbering.
+                    let end = ends.iter().rposition(|end| (end.0, end.1) == (client, op));
+                    let ended = end.map(|index| ends.remove(index).2);
+                    let (outcome, returned) = match ended.map(|end| trace.reply(end.record, lang)) {
+                        Some(Some((words, returned))) => (Outcome::Answered(words), returned),
+                        Some(None) => (Outcome::Unknown, None),
+                        None => (Outcome::Pending, None),
+                    };
+                    let (request, asked) = trace.request(head.id, lang).unwrap_or_default();
+                    let name = self.state.world.name(client);
+                    found.push(Operation {
+                        client,
+                        name,
+                        op,
+                        request,
+                        asked,
+                        invoked: moment,
+                        ended,
+                        outcome,
+                        returned,
+                    });
+                }
+                _ => {}
+            }
+        }
+        found.reverse();
+        found
+    }
+}

@@ -1,0 +1,60 @@
+//! Looks ahead on a clone of the run, so that a story can go slowly while a message is on its way, and quickly while
+//! only timers and heartbeats are pending.
+
+use super::any_run::AnyRun;
+use crate::session::api::limits::WORK_STRIDE;
+use crate::session::api::views::Ahead;
+use engine::sim::Input;
+
+impl AnyRun {
+    /// See [`crate::session::Session::asks_ahead`].
+    pub(super) fn look_for_question(&self, steps_max: u32) -> bool {
+        let here = &self.state.at;
+        if !self.questions || !here.asked.contains(&None) {
+            return false;
+        }
+        let mut state = self.state.clone();
+        for _ in 0..steps_max {
+            let goes_on = state.work() <= self.state.work() + WORK_STRIDE
+                && state.step(&self.branch().script);
+            if !goes_on || state.at.story.len() > here.story.len() {
+                break;
+            }
+            if state.at.asked != here.asked {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// See [`crate::session::Session::ahead`].
+    pub(super) fn look_ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
+        let mut state = self.state.clone();
+        let reached = state.at.story.len();
+        let mut ahead = Ahead {
+            from: self.now,
+            ..Ahead::default()
+        };
+        for _ in 0..steps_max {
+            if state.work() > self.state.work() + WORK_STRIDE {
+                break;
+            }
+            if !state.step(&self.branch().script) {
+                break;
+            }
+            let at = state.at.now;
+            if state.world.sent_watched() {
+                ahead.message.get_or_insert(at);
+            }
+            if state.at.story.len() > reached {
+                ahead.story = Some(at);
+                break;
+            }
+            let offered = state.world.story_act(reached);
+            if offered.is_some() && offered.as_ref() != done {
+                ahead.act.get_or_insert(at);
+            }
+        }
+        ahead
+    }
+}

@@ -1,0 +1,15 @@
+//! A run of any lesson: branches, seeking, queries and links.
+
+pub(super) mod any_run;
+mod checkpoints;
+mod faults;
+mod history;
+pub(super) mod link;
+mod lookahead;
+mod queries;
+mod replay;
+mod session_impl;
+mod span_cache;
+pub(super) mod typed;
+mod view_model;
+mod why;

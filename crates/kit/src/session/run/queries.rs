@@ -1,0 +1,124 @@
+//! The questions to a run that only the inspector and the lab ask. The page fetches their code with the link codec, which
+//! those need anyway, so a first visit does not wait for it.
+
+use super::any_run::AnyRun;
+use crate::scene::Span;
+use crate::session::api::history::Operation;
+use crate::session::api::limits::LinkError;
+use crate::session::api::views::{FaultSpan, HandlerView, SpaceTime, Tally};
+use crate::session::view::draw::Draw;
+use crate::session::world::trace::{Head, Plain};
+use core::fmt;
+use engine::i18n::Lang;
+use engine::sim::Micros;
+
+/// From when to when.
+type Window = (Micros, Micros);
+
+/// See the methods of these names in [`crate::session::Session`].
+pub(super) struct Queries {
+    pub handler: fn(&AnyRun, Lang) -> Option<HandlerView>,
+    pub space_time: fn(&AnyRun, Micros, Micros, usize) -> SpaceTime,
+    pub branch_space_time: fn(&AnyRun, usize, Micros, Micros, usize) -> SpaceTime,
+    pub history: fn(&AnyRun, usize, Lang) -> Vec<Operation>,
+    pub faults: fn(&AnyRun, Micros, usize, Lang) -> Vec<FaultSpan>,
+    pub spans: fn(&AnyRun, Window, usize, Lang) -> Vec<Span>,
+    pub adopt: fn(&mut AnyRun, &str) -> Result<bool, LinkError>,
+    pub tally: fn(&AnyRun, &mut Tally),
+    pub print_trace: fn(&AnyRun, &mut dyn fmt::Write, Lang) -> fmt::Result,
+}
+
+pub(super) const QUERIES: Queries = Queries {
+    handler: AnyRun::handler_now,
+    space_time: AnyRun::space_time_now,
+    branch_space_time: AnyRun::branch_space_time_now,
+    history: AnyRun::history_now,
+    faults: AnyRun::faults_now,
+    spans: AnyRun::spans_now,
+    adopt: AnyRun::adopt_link,
+    tally: AnyRun::tally_now,
+    print_trace: AnyRun::print_trace_now,
+};
+
+impl AnyRun {
+    fn handler_now(&self, lang: Lang) -> Option<HandlerView> {
+        let step = self.state.at.steps.checked_sub(1)?;
+        let trace = &*self.branch().trace;
+        let of_step = trace
+            .range(0, self.state.at.records)
+            .rev()
+            .take_while(|record| record.step == step);
+        // A handler's trigger comes before its effects.
+        let handled = |record: Head| Some((self.state.world.handler(trace, record.id)?, record.id));
+        let (function, id) = of_step.filter_map(handled).last()?;
+        let event = self.row(&trace.head(id)?, lang);
+        Some(HandlerView { function, event })
+    }
+
+    fn space_time_now(&self, from: Micros, until: Micros, count_max: usize) -> SpaceTime {
+        let here = (self.current, self.state.at.steps, self.now);
+        SpaceTime {
+            down: self.down_spans(here, (from, until)),
+            ..self.draw(Lang::En).space_time(from, until, count_max)
+        }
+    }
+
+    fn branch_space_time_now(
+        &self,
+        id: usize,
+        from: Micros,
+        until: Micros,
+        count_max: usize,
+    ) -> SpaceTime {
+        let Some(branch) = self.branches.get(id) else {
+            return SpaceTime::default();
+        };
+        let draw = Draw {
+            trace: &*branch.trace,
+            ..self.draw(Lang::En)
+        };
+        let end = (id, branch.steps, branch.known_until);
+        SpaceTime {
+            down: self.down_spans(end, (from, until)),
+            ..draw.past(branch.trace.len(), (from, until), count_max)
+        }
+    }
+
+    fn print_trace_now(&self, out: &mut dyn fmt::Write, lang: Lang) -> fmt::Result {
+        for record in self.branch().trace.range(0, self.state.at.records) {
+            let row = self.row(&record, lang);
+            let cause = record
+                .cause
+                .map_or_else(String::new, |id| format!("  <- #{}", id.0));
+            writeln!(
+                out,
+                "#{} @{} {}  {}{cause}",
+                row.id.0, row.step, row.at, row.words
+            )?;
+        }
+        Ok(())
+    }
+
+    /// See [`crate::session::Session::tally`].
+    fn tally_now(&self, tally: &mut Tally) {
+        let upto = self.state.at.records;
+        let trace = &self.branch().trace;
+        for record in trace.range(tally.records, upto) {
+            match record.what {
+                Plain::Sent => {
+                    tally.messages += 1;
+                    tally.bytes += trace.bytes(record.id).unwrap_or(0) as u64;
+                }
+                Plain::Replied {
+                    is_answered: true, ..
+                } => {
+                    tally.answers += 1;
+                    tally.silence = tally.silence(record.at);
+                    tally.answered_at = record.at;
+                }
+                _ => {}
+            }
+        }
+        tally.records = upto;
+    }
+}

@@ -1,0 +1,83 @@
+//! Opening a link a few steps at a time, so that a page stays responsive and its reader can stop.
+
+use super::any_run::AnyRun;
+use super::link::Shared;
+use crate::session::api::limits::{LinkError, STEPS_MAX};
+use crate::session::lesson::params::{ParamError, Params};
+use crate::session::world::state::State;
+use engine::sim::Micros;
+
+/// The moments that a link names, each as a number of steps and a time.
+pub(super) struct Replay {
+    shared: (u32, Micros),
+    end: (u32, Micros),
+    /// The state at the shared moment, once it is passed. Seeking back to it could take long.
+    passed: Option<State>,
+}
+
+impl AnyRun {
+    /// The run at the moment that its link shared.
+    pub(super) fn replayed(mut self) -> Self {
+        while self.replay_step() {}
+        self
+    }
+
+    /// The run of a link before its first step. `begin` starts a run of the lesson.
+    pub(super) fn load(
+        link: &str,
+        lesson: &str,
+        begin: fn(Params, u64) -> Result<Self, ParamError>,
+    ) -> Result<Self, LinkError> {
+        let mut shared = Shared::decode(link)?;
+        if shared.lesson != lesson {
+            return Err(LinkError::OtherLesson(shared.lesson));
+        }
+        let params = core::mem::take(&mut shared.params.0);
+        let mut run = begin(Params(params), shared.seed).map_err(|_| LinkError::Refused)?;
+        run.follow(shared);
+        Ok(run)
+    }
+
+    /// Takes the acts and the moments of a link.
+    pub(super) fn follow(&mut self, shared: Shared) {
+        self.branches[0].script = shared.script;
+        let steps = shared.steps_known.max(shared.step).min(STEPS_MAX);
+        self.replay = Some(Replay {
+            shared: (shared.step, shared.now),
+            end: (steps, shared.known_until),
+            passed: None,
+        });
+    }
+
+    /// See [`crate::session::Session::replay`].
+    pub(super) fn replay_with_digest(&mut self) -> Option<u32> {
+        self.replay_step();
+        let replay = self.replay.as_ref()?;
+        // The page shows the digest at once, and that of a long run takes a while.
+        if replay.passed.is_none() {
+            self.digest_now();
+        }
+        Some(self.state.at.steps * 100 / replay.end.0.max(1))
+    }
+
+    /// Takes one step of the link. After the last, it returns to the shared moment and gives false.
+    fn replay_step(&mut self) -> bool {
+        let steps = self.state.at.steps;
+        let Some(replay) = &mut self.replay else {
+            return false;
+        };
+        let (shared, end) = (replay.shared, replay.end);
+        if steps == shared.0 {
+            replay.passed = Some(self.state.clone());
+        }
+        if steps < end.0 && self.step_once() {
+            return true;
+        }
+        self.wait_until(end.1);
+        if let Some(state) = self.replay.take().and_then(|replay| replay.passed) {
+            self.state = state;
+        }
+        self.wait_until(shared.1);
+        false
+    }
+}

@@ -1,0 +1,210 @@
+//! Every run of a lesson that budgets allow, nearest first, until a property breaks.
+
+use super::moment::{Searched, Typed, requests};
+use super::start::Start;
+use crate::session::api::limits::LinkError;
+use crate::session::lesson::params::{ParamError, Params};
+use crate::session::lesson::traits::Taught;
+use core::ops::Range;
+use engine::checks::{Kind, Verdict};
+use engine::explore::{
+    Act, Bounds, Budgets, Expanded, FanOut, Known, Offers, Progress, Search, Situation, Stopped,
+    Walker, Worlds,
+};
+use engine::i18n::Text;
+use engine::sim::{Lie, Micros, NodeId, Protocol, World};
+use std::sync::Arc;
+
+/// The settings of a search.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ExploreAsk {
+    /// The seed of the run.
+    pub seed: u64,
+    /// How often things may happen.
+    pub budgets: Budgets,
+    /// How far to search.
+    pub bounds: Bounds,
+    /// The single property to check; if absent, all are checked. Checking only one leaves fewer distinct states.
+    pub property: Option<String>,
+}
+
+/// The result of a search.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ExploreOutcome {
+    /// Why it stopped.
+    pub stopped: Stopped,
+    /// How far it came.
+    pub progress: Progress,
+    /// The properties checked, each with the shortest path to its finding.
+    pub properties: Vec<(&'static str, Kind, Option<ExploreFind>)>,
+    /// The properties that were not claimed in some state, because an assumption was broken on the way to it.
+    pub unclaimed: Vec<&'static str>,
+}
+
+/// The nearest state that violates an *always* or witnesses a *sometimes*.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ExploreFind {
+    /// How many things happened on the way: arrivals, timers, faults, requests.
+    pub actions: u32,
+    /// How many of them are inputs; the others came about by themselves.
+    pub inputs: u32,
+    /// How many steps the run has.
+    pub steps: u32,
+    /// When it ends.
+    pub at: Micros,
+    /// A description of the finding.
+    pub why: Text,
+    /// The run as the value of `run=` in a page address.
+    pub link: Result<String, LinkError>,
+}
+
+/// Explores the states that a lesson's world can reach once its nodes have started: see [`engine::explore::Worlds`].
+/// `look` is called with the progress of the search, and may stop it.
+pub fn explore<L: Taught>(
+    params: &Params,
+    ask: &ExploreAsk,
+    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+) -> Result<ExploreOutcome, ParamError> {
+    let start = Start::new(Searched::of::<L>(), params, ask.seed, true)?;
+    Ok(start.moment.explore(&start, ask, look))
+}
+
+/// Explores the states reachable from the moment at which a run was shared, given as the value of `run=`.
+pub fn explore_link<L: Taught>(
+    link: &str,
+    ask: &ExploreAsk,
+    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+) -> Result<ExploreOutcome, LinkError> {
+    let start = Start::of_link::<L>(link)?;
+    Ok(start.moment.explore(&start, ask, look))
+}
+
+/// The same as [`explore`], with parts of the search done by `fan`, which may do several at once.
+pub fn explore_on<L: Taught>(
+    params: &Params,
+    ask: &ExploreAsk,
+    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    fan: FanOut<'_>,
+) -> Result<ExploreOutcome, ParamError> {
+    let start = Start::new(Searched::of::<L>(), params, ask.seed, true)?;
+    let (params, servers) = (&start.params, failing(&start));
+    let unclaimed = Arc::default();
+    // Threads cannot share a start's monitors, so each part builds its own start.
+    let begin = || {
+        worlds(
+            &Typed::<L>::begin(params, ask.seed, true),
+            servers.clone(),
+            ask,
+        )
+        .marking(Arc::clone(&unclaimed))
+    };
+    let worlds = begin();
+    let mut search = Search::new(&worlds, ask.bounds);
+    let expand = |known: &Known<'_>, states: Range<u32>| -> Expanded {
+        let worlds = begin();
+        let mut walker = Walker::new(&worlds, &ask.bounds);
+        states.map(|state| walker.expand(known, state)).collect()
+    };
+    let stopped = search.run_on(fan, &expand, look);
+    Ok(outcome(&start, &worlds, &search, stopped))
+}
+
+/// See [`super::moment::Moment::explore`].
+pub(super) fn from<L: Taught>(
+    moment: &Typed<L>,
+    start: &Start,
+    ask: &ExploreAsk,
+    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+) -> ExploreOutcome {
+    let worlds = worlds(moment, failing(start), ask);
+    let mut search = Search::new(&worlds, ask.bounds);
+    let stopped = search.run(look);
+    outcome(start, &worlds, &search, stopped)
+}
+
+fn failing(start: &Start) -> Vec<NodeId> {
+    start.ids().filter(|id| start.fails(*id)).collect()
+}
+
+/// The model of the states reachable from a moment, in which these nodes can crash.
+fn worlds<L: Taught>(
+    Typed(moment): &Typed<L>,
+    servers: Vec<NodeId>,
+    ask: &ExploreAsk,
+) -> Worlds<'static, L::P> {
+    let only = ask.property.as_deref();
+    let first = Situation {
+        world: moment.world.clone(),
+        watches: moment
+            .chosen(&|watch| only.is_none_or(|id| id == watch.id) && !watch.is_settled()),
+        left: ask.budgets,
+    };
+    let offers = Offers {
+        servers,
+        requests: Box::new(requests::<L>),
+        lies: Box::new(lies::<L>),
+        alike: L::alike(&moment.world),
+    };
+    Worlds::new(first, offers)
+}
+
+fn lies<L: Taught>(world: &World<L::P>) -> Vec<(NodeId, Lie)> {
+    let mut all = Vec::new();
+    for id in world.ids() {
+        for choice in &L::lies(world, id) {
+            all.push((id, choice.lie));
+        }
+    }
+    all
+}
+
+fn outcome<P: Protocol>(
+    start: &Start,
+    worlds: &Worlds<'_, P>,
+    search: &Search<'_, Worlds<'_, P>>,
+    stopped: Stopped,
+) -> ExploreOutcome {
+    let (mut properties, mut unclaimed) = (Vec::new(), Vec::new());
+    for (place, property) in search.properties().iter().enumerate() {
+        let find = search.found(place).map(|found| {
+            let (end, acts) = worlds.replay(&found.path);
+            let reached = (end.world.steps(), end.world.now());
+            find(
+                start,
+                found.path.len(),
+                &acts,
+                reached,
+                &end.watches[place].verdict,
+            )
+        });
+        unclaimed.extend(worlds.was_unclaimed(place).then_some(property.id));
+        properties.push((property.id, property.kind, find));
+    }
+    ExploreOutcome {
+        stopped,
+        progress: search.progress(),
+        properties,
+        unclaimed,
+    }
+}
+
+fn find(
+    start: &Start,
+    actions: usize,
+    acts: &[Act],
+    (steps, at): (u32, Micros),
+    verdict: &Verdict,
+) -> ExploreFind {
+    let count = |of| u32::try_from(of).unwrap_or(u32::MAX);
+    ExploreFind {
+        actions: count(actions),
+        inputs: count(acts.len()),
+        steps,
+        at,
+        why: match verdict {
+            Verdict::Violated(_, text) | Verdict::Witnessed(_, text) => text.clone(),
+            Verdict::Pending | Verdict::Holding | Verdict::Unclaimed(..) => Text::new("", ""),
+        },
+        link: start.shared(acts, steps, at).encode(),
+    }
+}

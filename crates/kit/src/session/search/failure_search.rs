@@ -1,0 +1,396 @@
+//! The search for a failure from a moment of a run.
+//!
+//! First come random schedules of faults, which reach deep states; then, on request, every schedule within
+//! budgets, breadth first. The failing script is shrunk before it is returned.
+//!
+//! An *eventually* counts as broken only after all faults, including the reader's, have been repaired and, for a variant,
+//! only if the correct protocol satisfies it under the same acts. Violations from before the search are ignored, and the
+//! report says so.
+
+use super::explore::ExploreAsk;
+use super::parallel::{Cleared, Scouted};
+use super::shrink::{Small, shrink};
+use super::start::Start;
+use crate::session::api::limits::LinkError;
+use crate::session::lesson::declarations::Breakage;
+use crate::session::lesson::params::Params;
+use crate::session::lesson::traits::Taught;
+use engine::checks::{Kind, Verdict};
+use engine::explore::{Act, Progress, Stopped};
+use engine::i18n::Text;
+use engine::internal::attempt::{Attempt, Broken};
+use engine::internal::shrink::Effort;
+use engine::sim::{DiskFault, Micros};
+use serde::{Deserialize, Serialize};
+
+/// The request for a failure search (a hunt): the property to look for, and the bounds.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct HuntAsk {
+    /// The property to check; `None` for all.
+    pub property: Option<String>,
+    /// The number of runs under random faults.
+    pub runs_max: u32,
+    /// The ways in which disks fail in those runs.
+    pub disk_faults: Vec<DiskFault>,
+    /// The budgets of the exhaustive search that follows; its seed and property are ignored.
+    pub explore: Option<ExploreAsk>,
+    /// The budget of runs for shrinking.
+    pub shrink_max: u32,
+}
+
+/// The progress of a failure search.
+#[derive(Copy, Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum HuntProgress {
+    /// Random faults: the number of runs and the total number of steps.
+    Random(u32, u64),
+    /// Every schedule: the number of states and the depth in actions.
+    Every(u64, u32),
+    /// A failure was found and is being shrunk: the number of runs and of acts left.
+    Shrinking(u32, u32),
+}
+
+/// The result of a failure search.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum HuntEnd {
+    /// No violation was found.
+    Nothing,
+    /// Every property to check was violated already when the hunt began.
+    BrokenAlready,
+    /// A violation was found.
+    Found(Box<HuntFind>),
+}
+
+/// Why a failure search ended without a result.
+#[derive(Copy, Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum HuntStop {
+    /// All random runs were done, and no exhaustive search was requested.
+    Runs,
+    /// The exhaustive search visited every state within its budgets.
+    Complete,
+    /// The bound on states was reached.
+    States,
+    /// The bound on memory was reached.
+    Memory,
+    /// The caller stopped it.
+    Time,
+}
+
+/// The report of a failure search: its effort and its result.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct HuntReport {
+    /// How many runs under random faults.
+    pub runs: u32,
+    /// How many steps they had in all.
+    pub steps: u64,
+    /// How many states of every schedule were looked at.
+    pub states: u64,
+    /// Why it ended, where nothing was found.
+    pub stopped: HuntStop,
+    /// The properties that were violated before the hunt began; they are not checked again.
+    pub passed_over: Vec<String>,
+    /// The violation, if one was found.
+    pub end: HuntEnd,
+}
+
+/// What a failure search found: a violation, with the shrunk script that leads to it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct HuntFind {
+    /// The property.
+    pub property: String,
+    /// The violation in words.
+    pub why: Text,
+    /// The number of acts after the start of the hunt, before shrinking.
+    pub acts_found: u32,
+    /// The number of acts after shrinking.
+    pub acts: u32,
+    /// How long it takes from the moment of the hunt.
+    pub after: Micros,
+    /// The run, which begins as the one that was hunted from, as the value of `run=`; `None` when it is
+    /// too long for a link.
+    pub link: Option<String>,
+    /// The smallest run from the very beginning, where there is one with fewer acts or nodes: how
+    /// many acts it has, how many nodes that are servers, and its link.
+    pub smallest: Option<(u32, u32, String)>,
+}
+
+/// The failure search: looks for a violation from the moment at which a run was shared. `look` receives the
+/// progress, and can stop the search.
+pub fn hunt<L: Taught>(
+    link: &str,
+    ask: &HuntAsk,
+    look: &mut dyn FnMut(HuntProgress) -> bool,
+) -> Result<HuntReport, LinkError> {
+    Ok(Hunter::of::<L>(link, ask)?.hunt(Cleared::default(), look))
+}
+
+/// A failure search that has yet to begin. Several of them can share its random runs: see
+/// [`crate::session::Scouting`].
+pub struct Hunter<'a> {
+    start: Start,
+    ask: &'a HuntAsk,
+    passed_over: Vec<String>,
+    /// Whether any property is left to check.
+    is_watched: bool,
+    /// Whether each random run is one of its own, whose number is its seed, instead of a continuation of `start`.
+    is_afresh: bool,
+}
+
+impl<'a> Hunter<'a> {
+    /// The hunt from the moment at which a run was shared.
+    pub fn of<L: Taught>(link: &str, ask: &'a HuntAsk) -> Result<Self, LinkError> {
+        Start::of_link::<L>(link).map(|start| Self::new(start, ask))
+    }
+
+    fn new(mut start: Start, ask: &'a HuntAsk) -> Self {
+        let (mut passed_over, mut is_watched) = (Vec::new(), false);
+        start.moment = start.moment.with(&mut |id, kind, verdict| {
+            // A *sometimes* cannot be violated.
+            let is_asked =
+                kind != Kind::Sometimes && ask.property.as_ref().is_none_or(|asked| asked == id);
+            // A property that is violated already would be reported at once.
+            let is_broken = matches!(verdict, Verdict::Violated(..));
+            passed_over.extend((is_asked && is_broken).then(|| id.to_owned()));
+            is_watched |= is_asked && !is_broken;
+            is_asked && !is_broken
+        });
+        Self {
+            start,
+            ask,
+            passed_over,
+            is_watched,
+            is_afresh: false,
+        }
+    }
+
+    /// The hunt for this variant of the lesson, in new runs with the settings that are known to break it. Its runs are
+    /// those of `netsplit fuzz --variant`, so it has a find within [`Breakage::runs_max`] of them.
+    ///
+    /// # Panics
+    /// When the variant is of another lesson.
+    pub fn in_settings_of(self, variant: &Breakage) -> Self {
+        let lesson = self.start.lesson;
+        let params = Params::defaults(lesson.params).with_each(lesson.params, variant.params);
+        let start = params.and_then(|params| Start::new(lesson, &params, 0, true));
+        Self {
+            is_afresh: true,
+            ..Self::new(
+                start.expect("a variant has its lesson's settings"),
+                self.ask,
+            )
+        }
+    }
+
+    /// Where the random run with this number begins.
+    fn start_of(&self, run: u32) -> Start {
+        let Start { lesson, params, .. } = &self.start;
+        if !self.is_afresh {
+            return self.start.clone();
+        }
+        let start = Start::new(lesson, params, run.into(), false);
+        Self::new(start.expect("they were checked"), self.ask).start
+    }
+
+    fn attempt(&self, run: u32) -> (Start, Attempt, u32) {
+        let start = self.start_of(run);
+        let attempt = start.attempt_plan(&start.plan(u64::from(run), &self.ask.disk_faults));
+        let steps = attempt.steps - start.moment.steps();
+        (start, attempt, steps)
+    }
+
+    fn is_broken_already(&self) -> bool {
+        !self.is_watched && !self.passed_over.is_empty()
+    }
+
+    /// Makes the random run with this number, and shrinks nothing.
+    pub fn scout(&self, run: u32) -> Scouted {
+        let (_, attempt, steps) = self.attempt(run);
+        let is_clear = attempt.broke.is_none() && !self.is_broken_already();
+        Scouted {
+            run,
+            steps: is_clear.then_some(steps),
+        }
+    }
+
+    /// Hunts, and skips the first runs, which scouts have cleared. The report is that of a hunt that made them itself.
+    pub fn hunt(&self, cleared: Cleared, look: &mut dyn FnMut(HuntProgress) -> bool) -> HuntReport {
+        let mut hunt = FailureSearch {
+            hunter: self,
+            look,
+            runs: cleared.runs,
+            steps: cleared.steps,
+            states: 0,
+            stopped: HuntStop::Runs,
+        };
+        hunt.report()
+    }
+}
+
+struct FailureSearch<'a> {
+    hunter: &'a Hunter<'a>,
+    look: &'a mut dyn FnMut(HuntProgress) -> bool,
+    runs: u32,
+    steps: u64,
+    states: u64,
+    stopped: HuntStop,
+}
+
+impl FailureSearch<'_> {
+    fn report(&mut self) -> HuntReport {
+        let end = if self.hunter.is_broken_already() {
+            HuntEnd::BrokenAlready
+        } else {
+            let mut found = self.random();
+            if found.is_none() && self.stopped != HuntStop::Time {
+                found = self.every();
+            }
+            found.map_or(HuntEnd::Nothing, |find| HuntEnd::Found(Box::new(find)))
+        };
+        HuntReport {
+            runs: self.runs,
+            steps: self.steps,
+            states: self.states,
+            stopped: self.stopped,
+            passed_over: self.hunter.passed_over.clone(),
+            end,
+        }
+    }
+
+    /// Runs random schedules of faults.
+    fn random(&mut self) -> Option<HuntFind> {
+        while self.runs < self.hunter.ask.runs_max {
+            if !(self.look)(HuntProgress::Random(self.runs, self.steps)) {
+                self.stopped = HuntStop::Time;
+                return None;
+            }
+            let (start, attempt, steps) = self.hunter.attempt(self.runs);
+            self.runs += 1;
+            self.steps += u64::from(steps);
+            if let Some(broke) = attempt.broke.clone()
+                && let Some(find) = self.made_small(&start, attempt, broke)
+            {
+                return Some(find);
+            }
+        }
+        None
+    }
+
+    /// The violation with its shrunk script; `None` when it is an *eventually* and a fault still persists.
+    fn made_small(&mut self, start: &Start, attempt: Attempt, broke: Broken) -> Option<HuntFind> {
+        let acts_found = count(attempt.acts.len());
+        let here = self.shrunk(start.clone(), &attempt.acts, &broke, false);
+        if here.is_none() && broke.kind == Kind::Eventually {
+            return None;
+        }
+        let whole = self.smallest(start, &attempt.acts, &broke);
+        let (attempt, broke) = match here {
+            Some(small) => (small.attempt, small.broke),
+            None => (attempt, broke),
+        };
+        let acts = count(attempt.acts.len());
+        let before = count(start.script.len());
+        let servers = servers(start);
+        let smallest = whole.filter(|whole| (whole.0, whole.1) < (before + acts, servers));
+        Some(HuntFind {
+            property: broke.property.to_owned(),
+            why: broke.why.clone(),
+            acts_found,
+            acts,
+            after: broke.at - start.now,
+            link: (start
+                .shared(&attempt.acts, attempt.steps, broke.at)
+                .encode())
+            .ok(),
+            smallest,
+        })
+    }
+
+    /// The same violation from the start of the run, where every act can be removed.
+    fn smallest(
+        &mut self,
+        start: &Start,
+        acts: &[Act],
+        broke: &Broken,
+    ) -> Option<(u32, u32, String)> {
+        let Start {
+            lesson,
+            params,
+            seed,
+            ..
+        } = start;
+        let whole = Start::new(lesson, params, *seed, false).ok()?;
+        let all: Vec<Act> = start.script.iter().chain(acts).cloned().collect();
+        let small = self.shrunk(whole, &all, broke, true)?;
+        let Small {
+            start,
+            attempt,
+            broke,
+        } = small;
+        let link = start
+            .shared(&attempt.acts, attempt.steps, broke.at)
+            .encode()
+            .ok()?;
+        Some((count(attempt.acts.len()), servers(&start), link))
+    }
+
+    fn shrunk(
+        &mut self,
+        start: Start,
+        acts: &[Act],
+        broke: &Broken,
+        is_whole: bool,
+    ) -> Option<Small> {
+        let look = &mut self.look;
+        let mut effort = Effort::new(self.hunter.ask.shrink_max, |runs, acts| {
+            look(HuntProgress::Shrinking(runs, count(acts)))
+        });
+        shrink(start, acts, broke, is_whole, &mut effort)
+    }
+
+    /// Runs the exhaustive search.
+    fn every(&mut self) -> Option<HuntFind> {
+        let ask = ExploreAsk {
+            property: self.hunter.ask.property.clone(),
+            ..self.hunter.ask.explore.clone()?
+        };
+        let look = &mut self.look;
+        let outcome = self.hunter.start.moment.explore(
+            &self.hunter.start,
+            &ask,
+            &mut |progress: &Progress| {
+                let goes_on = look(HuntProgress::Every(progress.distinct, progress.depth));
+                (!goes_on).then_some(Stopped::Time)
+            },
+        );
+        self.states = outcome.progress.distinct;
+        self.stopped = match outcome.stopped {
+            Stopped::Complete => HuntStop::Complete,
+            Stopped::States => HuntStop::States,
+            Stopped::Bytes => HuntStop::Memory,
+            Stopped::Violated | Stopped::Time => HuntStop::Time,
+        };
+        let mut found = outcome.properties.into_iter();
+        let (property, find) = found.find_map(|(id, kind, find)| {
+            let is_always = kind == Kind::Always;
+            find.filter(|_| is_always).map(|find| (id, find))
+        })?;
+        // Breadth-first search returns a shortest path, so there is nothing to shrink.
+        Some(HuntFind {
+            property: property.to_owned(),
+            why: find.why,
+            acts_found: find.inputs,
+            acts: find.inputs,
+            after: find.at.max(self.hunter.start.now) - self.hunter.start.now,
+            link: find.link.ok(),
+            smallest: None,
+        })
+    }
+}
+
+fn servers(start: &Start) -> u32 {
+    let servers = start.ids().filter(|id| start.moment.is_server(*id));
+    count(servers.count())
+}
+
+fn count(of: usize) -> u32 {
+    u32::try_from(of).unwrap_or(u32::MAX)
+}

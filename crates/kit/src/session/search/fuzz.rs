@@ -1,0 +1,123 @@
+//! One run of a lesson under a random plan of faults.
+
+use super::moment::Searched;
+use super::shrink::{Small, shrink};
+use super::start::Start;
+use crate::session::api::limits::LinkError;
+use crate::session::lesson::params::{ParamError, Params};
+use crate::session::lesson::traits::Taught;
+use engine::i18n::Text;
+use engine::internal::attempt::{Attempt, Broken};
+use engine::internal::shrink::Effort;
+use engine::sim::{DiskFault, Micros};
+
+/// The result of a run under random faults.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FuzzOutcome {
+    /// The seed of the run and of its faults.
+    pub seed: u64,
+    /// How many steps it took.
+    pub steps: u32,
+    /// The first property that was violated, at which the run stopped.
+    pub violation: Option<FuzzViolation>,
+    /// The properties that were not claimed at its end, because its faults broke their assumptions.
+    pub unclaimed: Vec<&'static str>,
+}
+
+/// A property that random faults violated.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FuzzViolation {
+    /// The name of the property.
+    pub property: &'static str,
+    /// How many steps had been taken when it was.
+    pub step: u32,
+    /// When.
+    pub at: Micros,
+    /// How, in words.
+    pub why: Text,
+    /// How many acts the run has.
+    pub acts: usize,
+    /// The run up to there as the value of `run=` in a page address.
+    pub link: Result<String, LinkError>,
+}
+
+/// Runs a lesson under the random plan for `seed`: acts of every kind, then a quiet period. An *eventually* that is
+/// not satisfied by the end of that period counts as violated.
+pub fn fuzz<L: Taught>(params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
+    fuzz_disks::<L>(params, seed, &[])
+}
+
+/// Like [`fuzz`], with these kinds of disk fault added to the plan.
+pub fn fuzz_disks<L: Taught>(
+    params: &Params,
+    seed: u64,
+    faults: &[DiskFault],
+) -> Result<FuzzOutcome, ParamError> {
+    Start::new(Searched::of::<L>(), params, seed, false).map(|start| fuzzed(&start, faults))
+}
+
+fn fuzzed(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
+    let seed = start.seed;
+    let attempt = start.attempt_plan(&start.plan(seed, faults));
+    let broke = attempt.broke.clone();
+    FuzzOutcome {
+        seed,
+        steps: attempt.steps,
+        violation: broke.map(|broke| violation(start, &attempt, broke)),
+        unclaimed: attempt.unclaimed,
+    }
+}
+
+fn violation(start: &Start, attempt: &Attempt, broke: Broken) -> FuzzViolation {
+    FuzzViolation {
+        link: start
+            .shared(&attempt.acts, attempt.steps, broke.at)
+            .encode(),
+        acts: attempt.acts.len(),
+        property: broke.property,
+        step: broke.step,
+        at: broke.at,
+        why: broke.why,
+    }
+}
+
+/// The result of shrinking a seed's violation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Minimised {
+    /// The run that is left.
+    pub violation: FuzzViolation,
+    /// Its parameters: it may have fewer nodes.
+    pub params: Params,
+    /// Its seed: with other nodes, another may be needed.
+    pub seed: u64,
+    /// How many runs it took.
+    pub runs: u32,
+}
+
+/// Makes the violation that random faults of `seed` come to as small as it gets within `runs_max`
+/// runs; `None` when they come to none. The disk faults are those of [`fuzz_disks`].
+pub fn minimise<L: Taught>(
+    params: &Params,
+    seed: u64,
+    faults: &[DiskFault],
+    runs_max: u32,
+) -> Result<Option<Minimised>, ParamError> {
+    let start = Start::new(Searched::of::<L>(), params, seed, false)?;
+    Ok(minimised(start, faults, runs_max))
+}
+
+fn minimised(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
+    let attempt = start.attempt_plan(&start.plan(start.seed, faults));
+    let mut effort = Effort::new(runs_max, |_, _| true);
+    let Small {
+        start,
+        attempt,
+        broke,
+    } = shrink(start, &attempt.acts, &attempt.broke?, true, &mut effort)?;
+    Some(Minimised {
+        violation: violation(&start, &attempt, broke),
+        params: start.params,
+        seed: start.seed,
+        runs: effort.runs,
+    })
+}

@@ -1,0 +1,10 @@
+//! Searches for failures, and the shrinking and judging of what they find.
+
+pub(super) mod explore;
+pub(super) mod failure_search;
+pub(super) mod fuzz;
+pub(super) mod linearity;
+mod moment;
+pub(super) mod parallel;
+mod shrink;
+pub(super) mod start;

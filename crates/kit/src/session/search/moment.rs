@@ -1,0 +1,172 @@
+//! A moment of a run as searches see it. Only this file and `explore` are compiled for each lesson.
+
+use super::explore::{ExploreAsk, ExploreOutcome};
+use super::start::Start;
+use crate::session::api::limits::STEPS_MAX;
+use crate::session::lesson::declarations::{About, LieChoice, Role};
+use crate::session::lesson::params::{Param, Params};
+use crate::session::lesson::traits::Taught;
+use crate::session::world::world_view::{Condition, condition};
+use engine::checks::{Kind, Verdict, Watch};
+use engine::explore::random::Setting;
+use engine::explore::{Planned, Progress, Stopped};
+use engine::internal::attempt::{Attempt, Origin, Watched};
+use engine::sim::{MessageId, Micros, NodeId, Payload, Random, World, WorldConfig};
+use std::rc::Rc;
+
+/// What searches need to know of a lesson: see [`crate::session::Lesson`].
+pub(super) struct Searched {
+    pub about: &'static About,
+    pub params: &'static [Param],
+    pub roles: &'static [Role],
+    pub clients_fail: bool,
+    pub config: fn(&Params, u64) -> WorldConfig,
+    pub pace: fn(&Params) -> Micros,
+    pub drift_max_ppm: fn(&Params) -> Option<i32>,
+    pub further_faults: fn(&Params, &Setting, &mut Random) -> Vec<Planned>,
+    pub offers: fn(&Params, &str, i64) -> bool,
+    /// A new run with these parameters and this seed. If asked for, its nodes have started.
+    pub begin: fn(&Params, u64, bool) -> Rc<dyn Moment>,
+}
+
+impl Searched {
+    pub const fn of<L: Taught>() -> &'static Self {
+        const {
+            &Self {
+                about: L::ABOUT,
+                params: L::PARAMS,
+                roles: L::ROLES,
+                clients_fail: L::CLIENTS_FAIL,
+                config: L::config,
+                pace: L::pace,
+                drift_max_ppm: L::drift_max_ppm,
+                further_faults: L::further_faults,
+                offers: L::offers,
+                begin: |params, seed, is_started| {
+                    Rc::new(Typed::<L>::begin(params, seed, is_started))
+                },
+            }
+        }
+    }
+}
+
+/// A world with its watches, without the lesson's types.
+pub(super) trait Moment: Origin {
+    fn steps(&self) -> u32;
+    fn node_count(&self) -> u16;
+    fn is_server(&self, id: NodeId) -> bool;
+    fn condition(&self, id: NodeId) -> Option<Condition<'_>>;
+    /// The messages that the reader holds.
+    fn held(&self) -> Vec<MessageId>;
+    fn requests(&self) -> Vec<(NodeId, Payload)>;
+    fn lies(&self, id: NodeId) -> Vec<LieChoice>;
+    /// The same moment with only the watches that are wanted.
+    fn with(
+        &self,
+        is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool,
+    ) -> Rc<dyn Moment>;
+    fn explore(
+        &self,
+        start: &Start,
+        ask: &ExploreAsk,
+        look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    ) -> ExploreOutcome;
+}
+
+pub(super) struct Typed<L: Taught>(pub Watched<L::P>);
+
+impl<L: Taught> Typed<L> {
+    pub fn new(world: World<L::P>, watches: Vec<Watch<L::P>>, config: WorldConfig) -> Self {
+        Self(Watched {
+            world,
+            watches,
+            link: config.link,
+            steps_max: STEPS_MAX,
+        })
+    }
+
+    pub fn begin(params: &Params, seed: u64, is_started: bool) -> Self {
+        let config = L::config(params, seed);
+        let mut moment = Self::new(
+            World::new(L::protocol(params), config),
+            L::properties(params),
+            config,
+        );
+        if is_started {
+            moment.0.settle();
+        }
+        moment
+    }
+}
+
+/// The requests that users can make in a world.
+pub(super) fn requests<L: Taught>(world: &World<L::P>) -> Vec<(NodeId, Payload)> {
+    let mut all = Vec::new();
+    for (node, request) in &L::requests(world) {
+        all.push((*node, Payload::of(request)));
+    }
+    all
+}
+
+impl<L: Taught> Origin for Typed<L> {
+    fn attempt(&self, acts: &[Planned], until: Micros, only: Option<&str>) -> Attempt {
+        self.0.attempt(acts, until, only)
+    }
+}
+
+impl<L: Taught> Moment for Typed<L> {
+    fn steps(&self) -> u32 {
+        self.0.world.steps()
+    }
+
+    fn node_count(&self) -> u16 {
+        engine::sim::Protocol::node_count(self.0.world.protocol())
+    }
+
+    fn is_server(&self, id: NodeId) -> bool {
+        L::is_server(&self.0.world, id)
+    }
+
+    fn condition(&self, id: NodeId) -> Option<Condition<'_>> {
+        self.0.world.slot(id).map(condition)
+    }
+
+    fn held(&self) -> Vec<MessageId> {
+        let mut held = Vec::new();
+        for (id, flight) in self.0.world.in_flight().iter() {
+            held.extend(flight.held.then_some(*id));
+        }
+        held
+    }
+
+    fn requests(&self) -> Vec<(NodeId, Payload)> {
+        requests::<L>(&self.0.world)
+    }
+
+    fn lies(&self, id: NodeId) -> Vec<LieChoice> {
+        L::lies(&self.0.world, id)
+    }
+
+    fn with(
+        &self,
+        is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool,
+    ) -> Rc<dyn Moment> {
+        let mut watched = self.0.clone();
+        watched.watches.clear();
+        for watch in &self.0.watches {
+            if is_wanted(watch.id, watch.kind, &watch.verdict) {
+                watched.watches.push(watch.clone());
+            }
+        }
+        Rc::new(Self(watched))
+    }
+
+    fn explore(
+        &self,
+        start: &Start,
+        ask: &ExploreAsk,
+        look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    ) -> ExploreOutcome {
+        super::explore::from(self, start, ask, look)
+    }
+}

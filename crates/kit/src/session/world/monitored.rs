@@ -1,0 +1,334 @@
+//! A world under its monitors, its story and its questions: the part of a step that is compiled for each lesson.
+
+use super::state::{Position, State};
+use super::trace::{Trace, kind_of};
+use super::world_view::WorldView;
+use crate::board::Ending;
+use crate::scene::Subject;
+use crate::session::api::views::{EventKind, StoryView, TaskView, TimelineMark};
+use crate::session::lesson::declarations::{MarkKind, Prediction, StoryStep};
+use crate::session::lesson::params::{Param, Params};
+use crate::session::lesson::recent_events::{Seen, SeenMessage};
+use crate::session::lesson::traits::Taught;
+use crate::session::script::Entry;
+use core::any::Any;
+use core::cell::RefCell;
+use engine::checks::{Verdict, Watch};
+use engine::i18n::Text;
+use engine::sim::{Input, MessageId, Micros, NodeId, Record, RecordId, What, World};
+use std::rc::Rc;
+
+/// What a branch notes of its steps, beside their records.
+#[derive(Default)]
+pub(crate) struct Landmarks {
+    pub marks: Vec<TimelineMark>,
+    /// When nodes went down (false) and started (true): with the step that did it.
+    pub power: Vec<(u32, Micros, NodeId, bool)>,
+}
+
+/// The same without the lesson's types. Story steps and questions go by their places.
+pub(crate) trait MonitoredWorld: WorldView + Any {
+    fn copy(&self) -> Box<dyn MonitoredWorld>;
+    /// Takes the act of a script or else the world's own next step, and brings `at` up to date. False when there is
+    /// no step.
+    fn step(&mut self, entry: Option<&Entry>, at: &mut Position) -> bool;
+    /// Moves the records of the last step to a trace.
+    fn keep(&mut self, trace: &mut dyn Trace, landmarks: &mut Landmarks);
+    /// Whether the last step leaves a mark on the timeline.
+    fn is_marked(&self) -> bool;
+    /// Whether the last step sent a message that a reader would follow.
+    fn sent_watched(&self) -> bool;
+    /// How much memory it takes after so many requests, in messages.
+    fn weight(&self, requests: u32) -> usize;
+    /// A step of the story, as it is before it is reached.
+    fn story_step(&self, index: usize) -> Option<StoryView>;
+    /// What the story would do now for a step.
+    fn story_act(&self, index: usize) -> Option<Input>;
+    /// The subjects of a step's sentences, given the numbers of the records and the messages since the step before.
+    fn pins(
+        &self,
+        index: usize,
+        trace: &dyn Trace,
+        records: (u32, u32),
+        messages: &[Passage],
+        is_reached: bool,
+    ) -> Vec<Option<Subject>>;
+    /// The name of a question, and its options now.
+    fn question(&self, index: usize) -> (&'static str, Vec<Text>);
+    /// Runs a copy ahead from the time `now`, without further acts, until a question is decided.
+    fn decide(&self, index: usize, now: Micros) -> usize;
+    /// The verdict of the nth task that fits the run.
+    fn goal(&self, nth: usize) -> &Verdict;
+}
+
+/// What all states of a run share.
+pub(crate) struct Course<L: Taught> {
+    story: Vec<StoryStep<L::P>>,
+    predictions: Vec<Prediction<L::P>>,
+    /// How many of the watches are properties. The others are goals.
+    pub properties: usize,
+    pub memo: RefCell<L::Memo>,
+}
+
+pub(crate) struct Typed<L: Taught> {
+    pub world: World<L::P>,
+    pub watches: Vec<Watch<L::P>>,
+    pub course: Rc<Course<L>>,
+    /// The records of the last step.
+    records: Vec<Record<L::P>>,
+}
+
+impl<L: Taught> Typed<L> {
+    /// The state before the first step, and the lesson's tasks. Only those that fit the run are watched.
+    pub fn start(protocol: L::P, params: &Params, seed: u64) -> (State, Vec<TaskView>) {
+        let mut watches = L::properties(params);
+        let course = Course::<L> {
+            story: L::story(params),
+            predictions: L::predictions(params),
+            properties: watches.len(),
+            memo: RefCell::default(),
+        };
+        let mut tasks = Vec::new();
+        for task in L::tasks() {
+            let fits = fits(params, L::PARAMS, task.params);
+            tasks.push(TaskView {
+                id: task.id,
+                params: task.params,
+                fits,
+                solved: None,
+            });
+            if fits {
+                watches.push(task.goal);
+            }
+        }
+        let world = World::new(protocol, L::config(params, seed));
+        let at = Position {
+            event_at: world.next_at(),
+            asked: vec![None; course.predictions.len()],
+            ..Position::default()
+        };
+        let world = Box::new(Self {
+            world,
+            watches,
+            course: Rc::new(course),
+            records: Vec::new(),
+        });
+        (
+            State {
+                world,
+                at,
+                request_work: L::REQUEST_WORK,
+            },
+            tasks,
+        )
+    }
+
+    /// The work of the last step besides that of the world. A disk that is set to spoil its next write adds to it,
+    /// because the world copies that disk before every handler.
+    fn count_work(&self, at: &mut Position) {
+        at.own_work += L::step_work(&self.world);
+        if self.world.is_a_write_at_risk() {
+            at.own_work += L::weight(&self.world) as u64 / 128;
+        }
+        // An input is the first record of its step, and the only one of its kind.
+        match &self.records[0].what {
+            What::Input { input, .. } => {
+                at.own_work += input.weight() as u64;
+                at.requests += u32::from(matches!(**input, Input::Request(..)));
+            }
+            What::Ignored { input, .. } => at.own_work += input.weight() as u64,
+            _ => {}
+        }
+    }
+
+    fn observe(&mut self, at: &mut Position) {
+        let (world, records) = (&self.world, &self.records[..]);
+        if Watch::observe_all(&mut self.watches, world, records) {
+            let properties = self.watches[..self.course.properties].iter();
+            at.violations = properties
+                .filter(|watch| matches!(watch.verdict, Verdict::Violated(..)))
+                .count();
+        }
+        if let Some(step) = self.course.story.get(at.story.len())
+            && (step.when)(world, records)
+        {
+            at.story.push(Some((at.steps, at.now)));
+        }
+        for index in 0..at.asked.len() {
+            if at.asked[index].is_none() && (self.course.predictions[index].when)(world, records) {
+                at.asked[index] = Some(at.steps);
+            }
+        }
+    }
+}
+
+/// Whether a run has the parameters that a task is set in.
+fn fits(params: &Params, specs: &[Param], task: &[(&str, i64)]) -> bool {
+    task.iter()
+        .all(|(key, value)| params.get(specs, key) == *value)
+}
+
+fn mark_of<L: Taught>(record: &Record<L::P>) -> Option<MarkKind> {
+    match &record.what {
+        What::Noted { note, .. } => L::mark(note),
+        What::Input { input, .. } if kind_of(input) == EventKind::Client => Some(MarkKind::Client),
+        What::Input { .. } | What::Spoiled { .. } => Some(MarkKind::Fault),
+        _ => None,
+    }
+}
+
+impl<L: Taught> MonitoredWorld for Typed<L> {
+    fn copy(&self) -> Box<dyn MonitoredWorld> {
+        Box::new(Self {
+            world: self.world.clone(),
+            watches: self.watches.clone(),
+            course: Rc::clone(&self.course),
+            records: Vec::new(),
+        })
+    }
+
+    fn step(&mut self, entry: Option<&Entry>, at: &mut Position) -> bool {
+        self.records.clear();
+        let world = &mut self.world;
+        match entry {
+            Some(entry) => world.apply(&entry.input, entry.at, &mut self.records),
+            None if world.step(&mut self.records) => {}
+            None => return false,
+        }
+        (at.steps, at.now, at.records) = (world.steps(), world.now(), world.records());
+        (at.event_at, at.world_work) = (world.next_at(), world.work());
+        self.count_work(at);
+        self.observe(at);
+        true
+    }
+
+    fn keep(&mut self, trace: &mut dyn Trace, landmarks: &mut Landmarks) {
+        for record in &self.records {
+            let (step, at) = (record.step, record.at);
+            let power = match record.what {
+                What::Sent { .. } | What::Delivered { .. } => continue,
+                What::Booted { node } => Some((node, true)),
+                _ => record.crashed().map(|node| (node, false)),
+            };
+            if let Some((node, is_up)) = power {
+                landmarks.power.push((step, at, node, is_up));
+            }
+            if let Some(kind) = mark_of::<L>(record) {
+                landmarks.marks.push(TimelineMark { step, at, kind });
+            }
+        }
+        trace.typed_mut::<L>().0.append(&mut self.records);
+    }
+
+    fn is_marked(&self) -> bool {
+        self.records
+            .iter()
+            .any(|record| mark_of::<L>(record).is_some())
+    }
+
+    fn sent_watched(&self) -> bool {
+        self.records.iter().any(|record| match &record.what {
+            What::Sent {
+                message, from, to, ..
+            } if from != to => {
+                let flight = self.world.in_flight().get(message);
+                flight.is_some_and(|flight| !L::is_background(&self.world, flight))
+            }
+            _ => false,
+        })
+    }
+
+    fn weight(&self, requests: u32) -> usize {
+        let world = &self.world;
+        world.in_flight().len()
+            + world.network().links_known() / 3
+            + requests as usize * L::REQUEST_BYTES / 200
+            + L::weight(world)
+    }
+
+    fn story_step(&self, index: usize) -> Option<StoryView> {
+        let step = self.course.story.get(index)?;
+        Some(StoryView {
+            id: step.id,
+            reached: None,
+            skipped: false,
+            act: None,
+            acts: step.act.is_some(),
+            catches: step.catches,
+            skims: step.skims,
+        })
+    }
+
+    fn story_act(&self, index: usize) -> Option<Input> {
+        self.course.story.get(index)?.act?(&self.world)
+    }
+
+    fn pins(
+        &self,
+        index: usize,
+        trace: &dyn Trace,
+        (from, until): (u32, u32),
+        passages: &[Passage],
+        is_reached: bool,
+    ) -> Vec<Option<Subject>> {
+        let (trace, mut messages) = (&trace.typed::<L>().0, Vec::new());
+        for passage in passages {
+            if let Some(What::Sent {
+                from, to, payload, ..
+            }) = trace.get(passage.sent).map(|record| &record.what)
+            {
+                messages.push(SeenMessage {
+                    from: *from,
+                    to: *to,
+                    payload: &**payload,
+                    arrived: passage.ending == Ending::Arrived,
+                    lost: matches!(passage.ending, Ending::Lost(..)),
+                    sent: passage.sent,
+                });
+            }
+        }
+        let (world, records) = (&self.world, trace.range(from, until).collect());
+        let seen = Seen {
+            world,
+            records,
+            messages,
+            is_reached,
+        };
+        self.course
+            .story
+            .get(index)
+            .map_or_else(Vec::new, |step| L::pins(step.id, &seen))
+    }
+
+    fn question(&self, index: usize) -> (&'static str, Vec<Text>) {
+        let prediction = &self.course.predictions[index];
+        (prediction.id, (prediction.options)(&self.world))
+    }
+
+    fn decide(&self, index: usize, now: Micros) -> usize {
+        let prediction = &self.course.predictions[index];
+        let (mut world, mut records) = (self.world.clone(), Vec::new());
+        while world.step_by(now + prediction.horizon, &mut records) {
+            if let Some(option) = (prediction.decided)(&world, &records) {
+                return option;
+            }
+            records.clear();
+        }
+        prediction.otherwise
+    }
+
+    fn goal(&self, nth: usize) -> &Verdict {
+        &self.watches[self.course.properties + nth].verdict
+    }
+}
+
+/// A message that was on its way in a stretch of records.
+pub(crate) struct Passage {
+    pub sent: RecordId,
+    pub id: MessageId,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub ending: Ending,
+    /// When it ended, or the present.
+    pub until: Micros,
+}

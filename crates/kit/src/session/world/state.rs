@@ -1,0 +1,116 @@
+//! Everything about a run that moves with its steps, so that one clone is one checkpoint.
+
+use super::monitored::MonitoredWorld;
+use crate::session::api::limits::{STEPS_MAX, WORK_MAX};
+use crate::session::script::Script;
+use engine::sim::{Input, Micros, Target};
+
+/// Where a run stands, as of its last step.
+#[derive(Clone, Default)]
+pub(crate) struct Position {
+    pub steps: u32,
+    pub now: Micros,
+    pub records: u32,
+    /// When the world's own next event is due.
+    pub event_at: Option<Micros>,
+    /// The work of faults: see [`engine::sim::World::work`].
+    pub world_work: u64,
+    /// The work of monitors, and of keeping large inputs in the trace.
+    pub own_work: u64,
+    /// The requests that were made by hand or by a schedule.
+    pub requests: u32,
+    /// How many properties are violated.
+    pub violations: usize,
+    /// When each story step was reached: (step, time). Steps are reached in order; `None` for a skipped step.
+    pub story: Vec<Option<(u32, Micros)>>,
+    /// After which step each question came up.
+    pub asked: Vec<Option<u32>>,
+}
+
+/// A world with its monitors, and how far story, questions and tasks have come.
+pub(crate) struct State {
+    pub world: Box<dyn MonitoredWorld>,
+    pub at: Position,
+    /// See [`crate::session::Claims::REQUEST_WORK`].
+    pub request_work: u64,
+}
+
+impl Clone for State {
+    fn clone(&self) -> Self {
+        Self {
+            world: self.world.copy(),
+            at: self.at.clone(),
+            request_work: self.request_work,
+        }
+    }
+}
+
+impl State {
+    /// When the next step happens: the script's entry for it, or the world's own event.
+    pub fn next_at(&self, script: &Script) -> Option<Micros> {
+        match script.at_step(self.at.steps) {
+            Some(entry) => Some(
+                entry
+                    .at
+                    .min(self.at.event_at.unwrap_or(Micros::END))
+                    .max(self.at.now),
+            ),
+            None => self.at.event_at,
+        }
+    }
+
+    /// Takes the next step. False when there is none.
+    pub fn step(&mut self, script: &Script) -> bool {
+        let entry = script.at_step(self.at.steps);
+        if let Some(entry) = entry
+            && let Some(step) = self.step_of_act(&entry.input)
+        {
+            self.at.story.resize(step, None);
+        }
+        self.world.step(entry, &mut self.at)
+    }
+
+    /// The story step that this act belongs to, if it is the next fault that the story would cause: a reader who
+    /// crashes the leader early need not wait for the steps before it.
+    fn step_of_act(&self, input: &Input) -> Option<usize> {
+        let mut index = self.at.story.len();
+        loop {
+            if self.world.story_step(index)?.acts {
+                match self.world.story_act(index) {
+                    Some(Input::Request(..)) => {}
+                    act => {
+                        return act
+                            .is_some_and(|act| self.is_same(&act, input))
+                            .then_some(index);
+                    }
+                }
+            }
+            index += 1;
+        }
+    }
+
+    /// Whether two acts are one, if the first may name a node by its role.
+    fn is_same(&self, act: &Input, input: &Input) -> bool {
+        let node = |target: &Target| match target {
+            Target::Node(id) => Some(*id),
+            Target::Role(role) => self.world.player(*role),
+        };
+        match (act, input) {
+            (Input::Node(one, what), Input::Node(other, done)) => {
+                what == done && node(one).is_some() && node(one) == node(other)
+            }
+            _ => act == input,
+        }
+    }
+
+    /// Whether the run has come to its end, however much is left to happen.
+    pub fn is_at_limit(&self) -> bool {
+        self.at.steps >= STEPS_MAX
+            || self.work() + u64::from(self.at.requests) * self.request_work >= WORK_MAX
+    }
+
+    /// The work of faults and monitors so far.
+    pub fn work(&self) -> u64 {
+        self.at.world_work + self.at.own_work
+    }
+}

@@ -1,0 +1,278 @@
+//! The trace of a branch, without the protocol's types.
+
+use super::trace_store::Records;
+use crate::scene::{Capsule, Glyph};
+use crate::session::api::views::EventKind;
+use crate::session::lesson::declarations::Returned;
+use crate::session::lesson::spans::Spans;
+use crate::session::lesson::traits::{MessageOf, Taught};
+use core::any::Any;
+use engine::i18n::Lang;
+use engine::sim::{
+    Input, LossReason, MessageId, Micros, NodeId, Protocol, Record, RecordId, What, extend_digest,
+};
+use xxhash_rust::xxh64::Xxh64;
+
+/// A record without its protocol's data.
+#[derive(Copy, Clone)]
+pub(crate) struct Head<'a> {
+    pub id: RecordId,
+    pub step: u32,
+    pub at: Micros,
+    pub cause: Option<RecordId>,
+    pub blame: Option<RecordId>,
+    pub node: Option<NodeId>,
+    /// Which filter of the events table it falls under.
+    pub kind: EventKind,
+    pub what: Plain<'a>,
+}
+
+/// What happened, as far as every lesson tells it alike.
+#[derive(Copy, Clone)]
+pub(crate) enum Plain<'a> {
+    Input(&'a Input),
+    /// A node crashed in the middle of a write.
+    Torn,
+    Sent,
+    /// A message arrived, or was lost this far on its way.
+    Ended {
+        message: MessageId,
+        from: NodeId,
+        to: NodeId,
+        lost: Option<(u32, LossReason)>,
+    },
+    Invoked {
+        client: NodeId,
+        op: u64,
+    },
+    Replied {
+        client: NodeId,
+        op: u64,
+        is_answered: bool,
+    },
+    Other,
+}
+
+/// The records of a branch. Words about a record of another kind are `None`.
+pub(crate) trait Trace: Any {
+    /// How many records there are; the number of the next.
+    fn len(&self) -> u32;
+    fn head(&self, id: RecordId) -> Option<Head<'_>>;
+    /// The first `len` records, as the trace of a new branch.
+    fn prefix(&self, len: u32) -> Box<dyn Trace>;
+    fn extend_digest(&self, hasher: &mut Xxh64, from: u32, until: u32);
+    /// The number and the receiver of the message that this record sent.
+    fn sent(&self, id: RecordId) -> Option<(MessageId, NodeId)>;
+    /// How the message of this record looks.
+    fn glyph(&self, id: RecordId) -> Option<Glyph>;
+    /// What it says on the stage.
+    fn capsule(&self, id: RecordId, lang: Lang) -> Option<Capsule>;
+    /// A note as the history strip has it.
+    fn moment(&self, id: RecordId, lang: Lang) -> Option<&'static str>;
+    /// The message in words.
+    fn says(&self, id: RecordId, lang: Lang) -> Option<String>;
+    /// The size of the message in a compact binary encoding.
+    fn bytes(&self, id: RecordId) -> Option<usize>;
+    /// A request in words, and as exports have it.
+    fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)>;
+    /// A reply in words, and what it means in exports.
+    fn reply(&self, id: RecordId, lang: Lang) -> Option<(String, Option<Returned>)>;
+    /// Lets the lesson read which spans the record begins and ends.
+    fn read_spans(&self, id: RecordId, lang: Lang, spans: &mut Spans);
+}
+
+const IS_OWN: &str = "a run has the traces of its own lesson";
+
+impl dyn Trace {
+    /// The records numbered `from..until`, in order; either way round.
+    pub fn range(
+        &self,
+        from: u32,
+        until: u32,
+    ) -> impl DoubleEndedIterator<Item = Head<'_>> + Clone {
+        (from..until.min(self.len())).filter_map(|id| self.head(RecordId(id)))
+    }
+
+    /// The number of the first record later than `at`.
+    pub fn first_after(&self, at: Micros) -> u32 {
+        let (mut low, mut high) = (0, self.len());
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match self.head(RecordId(middle)).is_none_or(|head| head.at > at) {
+                true => high = middle,
+                false => low = middle + 1,
+            }
+        }
+        low
+    }
+
+    pub fn typed<L: Taught>(&self) -> &Typed<L> {
+        (self as &dyn Any).downcast_ref().expect(IS_OWN)
+    }
+
+    pub fn typed_mut<L: Taught>(&mut self) -> &mut Typed<L> {
+        (self as &mut dyn Any).downcast_mut().expect(IS_OWN)
+    }
+}
+
+pub(crate) struct Typed<L: Taught>(pub Records<L::P>);
+
+impl<L: Taught> Typed<L> {
+    /// The message that a record sent, delivered or lost.
+    pub fn payload(&self, id: RecordId) -> Option<&MessageOf<L>> {
+        let record = self.0.get(id)?;
+        match &record.what {
+            What::Sent { payload, .. } => Some(payload),
+            What::Delivered { .. } | What::Lost { .. } => self.payload(record.cause?),
+            _ => None,
+        }
+    }
+}
+
+impl<L: Taught> Trace for Typed<L> {
+    fn len(&self) -> u32 {
+        self.0.len()
+    }
+
+    fn head(&self, id: RecordId) -> Option<Head<'_>> {
+        self.0.get(id).map(head)
+    }
+
+    fn prefix(&self, len: u32) -> Box<dyn Trace> {
+        Box::new(Self(self.0.prefix(len)))
+    }
+
+    fn extend_digest(&self, hasher: &mut Xxh64, from: u32, until: u32) {
+        extend_digest(hasher, self.0.range(from, until));
+    }
+
+    fn sent(&self, id: RecordId) -> Option<(MessageId, NodeId)> {
+        match self.0.get(id)?.what {
+            What::Sent { message, to, .. } => Some((message, to)),
+            _ => None,
+        }
+    }
+
+    fn glyph(&self, id: RecordId) -> Option<Glyph> {
+        self.payload(id).map(L::glyph)
+    }
+
+    fn capsule(&self, id: RecordId, lang: Lang) -> Option<Capsule> {
+        L::capsule(self.payload(id)?, lang)
+    }
+
+    fn moment(&self, id: RecordId, lang: Lang) -> Option<&'static str> {
+        match &self.0.get(id)?.what {
+            What::Noted { note, .. } => L::moment(note, lang),
+            _ => None,
+        }
+    }
+
+    fn says(&self, id: RecordId, lang: Lang) -> Option<String> {
+        Some(L::message(self.payload(id)?, lang))
+    }
+
+    fn bytes(&self, id: RecordId) -> Option<usize> {
+        let bytes = postcard::to_extend(self.payload(id)?, Vec::new());
+        Some(bytes.expect("protocol data always serialises").len())
+    }
+
+    fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)> {
+        match &self.0.get(id)?.what {
+            What::Invoked { request, .. } => {
+                Some((L::request(request, lang), L::export_request(request)))
+            }
+            _ => None,
+        }
+    }
+
+    fn reply(&self, id: RecordId, lang: Lang) -> Option<(String, Option<Returned>)> {
+        match &self.0.get(id)?.what {
+            What::Replied {
+                reply: Some(reply), ..
+            } => Some((L::reply(reply, lang), L::export_reply(reply))),
+            _ => None,
+        }
+    }
+
+    fn read_spans(&self, id: RecordId, lang: Lang, spans: &mut Spans) {
+        if let (Some(read), Some(record)) = (L::spans(), self.0.get(id)) {
+            read(record, self.payload(id), lang, spans);
+        }
+    }
+}
+
+pub(crate) fn kind_of(input: &Input) -> EventKind {
+    match input {
+        Input::Request(..) => EventKind::Client,
+        _ => EventKind::Fault,
+    }
+}
+
+fn head<P: Protocol>(record: &Record<P>) -> Head<'_> {
+    use EventKind::{Client, Fault, Message, Note, Timer};
+    let (kind, what) = match record.what {
+        What::Input { ref input, .. } => (kind_of(input), Plain::Input(input)),
+        What::Ignored { ref input, .. } => (kind_of(input), Plain::Other),
+        What::Booted { .. } | What::Noted { .. } => (Note, Plain::Other),
+        What::Sent { .. } => (Message, Plain::Sent),
+        What::Delivered { message, from, to } => (
+            Message,
+            Plain::Ended {
+                message,
+                from,
+                to,
+                lost: None,
+            },
+        ),
+        What::Lost {
+            message,
+            from,
+            to,
+            at_ppm,
+            reason,
+        } => {
+            let lost = Some((at_ppm, reason));
+            (
+                Message,
+                Plain::Ended {
+                    message,
+                    from,
+                    to,
+                    lost,
+                },
+            )
+        }
+        What::Fired { .. } => (Timer, Plain::Other),
+        What::Spoiled { torn: true, .. } => (Fault, Plain::Torn),
+        What::Spoiled { torn: false, .. } => (Fault, Plain::Other),
+        What::Invoked {
+            node: client, op, ..
+        } => (Client, Plain::Invoked { client, op }),
+        What::Replied {
+            node: client,
+            op,
+            ref reply,
+        } => {
+            let is_answered = reply.is_some();
+            (
+                Client,
+                Plain::Replied {
+                    client,
+                    op,
+                    is_answered,
+                },
+            )
+        }
+    };
+    Head {
+        id: record.id,
+        step: record.step,
+        at: record.at,
+        cause: record.cause,
+        blame: record.blame,
+        node: record.node(),
+        kind,
+        what,
+    }
+}
