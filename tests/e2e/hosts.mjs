@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { APP } from './browser.mjs';
 import { SUB_PATH, serve } from './server.mjs';
+import { tagged } from './tags.mjs';
 
 const DIST = process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist');
 const STRICTEST = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
@@ -177,7 +178,7 @@ export default {
     }
   }),
 
-  'a new version keeps the opened lesson and its run offline': updated(true),
+  'a new version keeps the opened lesson and its run offline': tagged(['firefox'], updated(true)),
   'an update that breaks off leaves the old version usable offline': updated(false),
 
   'a lesson opens again offline on a host that redirects index.html': hosted(reopen, { tidy: true }),

@@ -1,0 +1,15 @@
+// Tags say when a test runs. A topic writes `'its name': tagged(['brief'], async (visits) => { ... })`.
+
+/** What each tag means. A test of one lesson also has the tag `lesson:ID`. */
+export const TAGS = {
+  brief: "part of --brief, on trunk's build: it needs no chunk, pre-rendered page, service worker or policy, and no lesson but retry and raft",
+  firefox: 'runs in Firefox as well',
+  'firefox-only': 'runs in Firefox alone, because another test does the same in Chromium',
+  thorough: 'runs for the lessons of THOROUGH, and for any lesson with --thorough',
+  slow: 'starts early, so that no core waits for it at the end',
+};
+
+/** The test with these tags. The function that is given stays as it is. */
+export function tagged(tags, test) {
+  return Object.assign((visits) => test(visits), { tags });
+}
