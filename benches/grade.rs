@@ -1,6 +1,6 @@
 //! How long 15,000 submissions take: `cargo bench --bench grade`.
 //!
-//! The promise is at most 15 s on two cores. They are the stored solutions of every lesson,
+//! The promise is at most 15 s and 100 MB on two cores. They are the stored solutions of every lesson,
 //! again and again, as a class sends them.
 
 use netsplit::lessons;

@@ -5,6 +5,8 @@
 //! configuration are the growth of the peak, and are shown only for searches that
 //! are large enough to dominate it. `--features porcupine` adds the times of porcupine-rs, a port of
 //! Porcupine. Porcupine's own test data is used where `../shared/data/linearizability` has it.
+//!
+//! The targets are a verdict no later than porcupine-rs's on every history, and 100 bytes a configuration.
 
 #[path = "../tests/it/cli_lin/made.rs"]
 mod made;

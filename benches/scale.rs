@@ -4,6 +4,8 @@
 //! nodes that follow it, and once to a few of all. In the latter each node uses more links the more
 //! nodes there are, and a link remembers where its stream of random numbers stands. Each number of
 //! nodes has a process of its own, whose memory is measured.
+//!
+//! The target is that the time of a step and the memory of a node hardly grow with the number of nodes.
 
 #[path = "common/processor.rs"]
 mod processor;

@@ -5,6 +5,7 @@
 //
 // The packaged command line makes them in one go. The browser makes twenty checks, each of which starts its own thread.
 // Both times include starting the interpreter. An argument names another number of checks.
+// The target is 15 runs a second in both.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
 // What 15,000 hand-ins cost the page for teachers: `node tests/e2e/crowd.mjs`, on the built site. They are the stored
 // solutions of every lesson, ten to a student. Memory is the peak of the page's process with its thread, on Linux.
+// The targets are 500 MB, and no task over 200 ms.
 
 import { readFile, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';

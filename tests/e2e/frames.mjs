@@ -1,5 +1,6 @@
 // The frame benchmark: nine servers and messages that take long, so that more than 500 are in
 // flight, and the stage plays. Prints frame times and the time that each frame spends in script.
+// The target is 60 frames a second, with at most 4 ms of script each.
 //
 //     node tests/e2e/frames.mjs [--seconds N] [--json] [--profile NAME] [--diagram | --lessons]
 //

@@ -6,6 +6,8 @@
 // `--lighthouse` has Lighthouse judge the home
 // page and Raft too, as a phone that is really slowed down; of three times it prints the middle one. npx fetches it,
 // since nothing else needs it.
+//
+// The targets are a first paint within 1.5 s, a playable lesson within 3.5 s, and a layout shift of at most 0.05.
 
 import { execFile } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // How long costly links block the page; a measurement, not a test: `node tests/e2e/stalls.mjs ['#/lesson/...' ...]`.
+// The target is that no task of the page takes more than 200 ms.
 
 import { join } from 'node:path';
 import { AT_START, Visits, launch } from './browser.mjs';

@@ -1,5 +1,6 @@
 //! Benchmarks in the browser: they print numbers, and assert only that they measured something.
-//! Run them with `cargo xtask bench`; docs/benchmarks.md says what they gave.
+//! Run them with `cargo xtask bench`. The targets are a million handlers a second, and 16 ms for a seek in a run of
+//! 100,000 steps.
 
 use netsplit::lessons::{self, Entry};
 use netsplit::protocols::raft::Raft;
