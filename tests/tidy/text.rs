@@ -1,4 +1,4 @@
-//! What readers read: in both languages, each with its own punctuation.
+//! What readers read: in both languages, each with its own punctuation. Two documents have a maximum length.
 
 use super::Breach;
 use super::source::Source;
@@ -13,6 +13,13 @@ const HALF_WIDTH: &str = "beside a Chinese character stands full-width punctuati
 
 const APART: &str = "both languages of a text made at run time use the same variables, or one of \
     them says less";
+const ARCHITECTURE_WORDS_MAX: usize = 1_800;
+const CHANGELOG_LINES_MAX: usize = 60;
+const LONG_ARCHITECTURE: &str = "ARCHITECTURE.md has at most 1,800 words, so that a newcomer \
+    reads all of it: move details to rustdoc";
+const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 60 lines: say only what a user gains or \
+    must do";
+
 /// What makes a text at run time, whose first two literals are the two languages; the last is a row
 /// of the kit's `phrases!`.
 const MADE: [&str; 3] = ["say!(", "text!(", "=> say("];
@@ -134,7 +141,7 @@ fn in_pair(en: &str, zh: &str) -> Option<(String, &'static str)> {
 pub fn in_prose(path: &str, text: &str) -> Vec<Breach> {
     let is_english = !path.ends_with("zh-CN.md");
     let is_lesson = path.starts_with("lessons/");
-    let mut all = Vec::new();
+    let mut all = Vec::from_iter(too_long(path, text));
     for (index, line) in text.lines().enumerate() {
         let mut add = |found: String, rule| {
             let path = path.to_owned();
@@ -153,6 +160,24 @@ pub fn in_prose(path: &str, text: &str) -> Vec<Breach> {
         }
     }
     all
+}
+
+/// The breach of a document that exceeds its maximum length. Words are counted as by `wc -w`.
+fn too_long(path: &str, text: &str) -> Option<Breach> {
+    let (words, lines) = (text.split_whitespace().count(), text.lines().count());
+    let (found, rule) = match path {
+        "ARCHITECTURE.md" if words > ARCHITECTURE_WORDS_MAX => {
+            (format!("{words} words"), LONG_ARCHITECTURE)
+        }
+        "CHANGELOG.md" if lines > CHANGELOG_LINES_MAX => (format!("{lines} lines"), LONG_CHANGELOG),
+        _ => return None,
+    };
+    Some(Breach {
+        path: path.to_owned(),
+        line: lines,
+        found,
+        rule,
+    })
 }
 
 /// A line of prose without code and formulas.
@@ -251,6 +276,20 @@ mod tests {
         }
         let fine = "切断，Raft, 节点。`节点,` $中,$ 节点... 文件.txt [节点](https://a.org), f(x)";
         assert_eq!(in_prose("lessons/a/zh-CN.md", fine), []);
+    }
+
+    #[test]
+    fn a_document_one_over_its_maximum_length_is_caught() {
+        for (path, unit, most, rule) in [
+            ("ARCHITECTURE.md", "word ", 1_800, LONG_ARCHITECTURE),
+            ("CHANGELOG.md", "a line\n", 60, LONG_CHANGELOG),
+        ] {
+            assert_eq!(in_prose(path, &unit.repeat(most)), []);
+            let long = unit.repeat(most + 1);
+            let found = in_prose(path, &long);
+            assert_eq!(found.iter().map(|b| b.rule).collect::<Vec<_>>(), [rule]);
+            assert_eq!(in_prose("docs/limits.md", &long), []);
+        }
     }
 
     #[test]
