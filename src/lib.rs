@@ -16,6 +16,8 @@ pub mod cli;
 pub mod histories;
 pub mod lessons;
 pub mod protocols;
+#[doc(hidden)]
+pub mod strings;
 pub mod ui;
 
 pub use engine::{checks, explore, i18n, sim};

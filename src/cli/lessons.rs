@@ -6,10 +6,11 @@ use super::output::{Colour, Output};
 use super::select::with_unit;
 use super::words::{lang, say};
 use super::{Failure, Outcome, json, variants};
-use crate::lessons::{self, Entry};
-use crate::session::values;
-use crate::session::{Param, ParamKind, Rule};
-use crate::sim::ENGINE_VERSION;
+use crate::lessons::{self, Entry, SEED};
+use crate::session::{Param, ParamKind, Params, Part, Rule, rules};
+use crate::sim::{ENGINE_VERSION, Micros};
+use crate::strings::HomeStrings;
+use crate::strings::values;
 use serde_json::{Value, json};
 
 pub(super) fn list(args: &LessonsArgs, output: &mut Output) -> Result<Outcome, Failure> {
@@ -21,7 +22,7 @@ pub(super) fn list(args: &LessonsArgs, output: &mut Output) -> Result<Outcome, F
     }
     for entry in lessons::all() {
         let about = entry.about;
-        let (stage, _) = values::stage(lang().home(), about.stage);
+        let (stage, _) = values::stage(HomeStrings::of(lang()), about.stage);
         let stage = output.paint(stage, Colour::Dim);
         let (title, summary) = (about.title.get(lang()), lessons::summary(about, lang()));
         output.line(&format!("{}  {title}  [{stage}]", about.id))?;
@@ -81,11 +82,35 @@ fn lesson_json(entry: &Entry, has_variants: bool) -> Value {
         "params": entry.params.iter().map(json::param).collect::<Vec<_>>(),
         "requests": offers_json(entry, Verb::Request),
         "lies": offers_json(entry, Verb::Lie),
+        "stories": stories_json(entry),
+        "rules": rules(entry.params).iter().map(rule_json).collect::<Value>(),
     });
     if has_variants {
         value["variants"] = variants::json(entry);
     }
     value
+}
+
+/// One story for each track. A lesson without tracks has one story.
+fn stories_json(entry: &Entry) -> Value {
+    let story = |settings: &[(&str, i64)]| {
+        let params = Params::defaults(entry.params).with_each(entry.params, settings);
+        let run = params.and_then(|params| (entry.open)(params, SEED));
+        let run = run.expect("a track has settings that its lesson allows");
+        let cards: Vec<&str> = run.story().iter().map(|card| card.id).collect();
+        let zones = run.staging(Micros::ZERO, None, lang()).zones;
+        json!({ "cards": cards, "zones": !zones.is_empty() })
+    };
+    match (entry.tracks)() {
+        [] => json!([story(&[])]),
+        tracks => tracks.iter().map(|track| story(track.params)).collect(),
+    }
+}
+
+fn rule_json(rule: &Rule) -> Value {
+    let needed = rule.lines.iter().filter(|line| line.part == Part::Needed);
+    let needed: Vec<&str> = needed.map(|line| line.id).collect();
+    json!({ "id": rule.id, "needed": needed })
 }
 
 /// A rule that can be built: `vote: once, disk`.

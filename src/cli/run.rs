@@ -11,12 +11,13 @@ use crate::homework::code::carries_code;
 use crate::i18n::{Lang, Text};
 use crate::lessons::Entry;
 use crate::session::export::message_numbers;
-use crate::session::values;
 use crate::session::words::{
     Limit, NamesOf, ScriptText, TEXT_BYTES_MAX, link_value, link_words, parse, play, print_span,
 };
 use crate::session::{self, Advance, Moment, Operation, PropertyView, Session};
 use crate::sim::{ENGINE_VERSION, MessageId, Micros, RecordId, digest_hex};
+use crate::strings::MoreStrings;
+use crate::strings::values;
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -251,7 +252,7 @@ pub(super) fn property_head(
         (Lang::Zh, other) => other,
     };
     let verdict = output.paint(&padded(words, 9), colour);
-    let (kind, _) = values::property_kind(lang().strings(), kind);
+    let (kind, _) = values::property_kind(MoreStrings::of(lang()), kind);
     format!("{verdict}  {}", padded(kind, 10))
 }
 

@@ -7,6 +7,7 @@
 use super::{LISTED_MAX, Recording, Row, verdict_name};
 use crate::checks::linearizable::Verdict;
 use crate::i18n::{Lang, say};
+use crate::strings::HistoryStrings;
 
 /// A history of up to so many operations is drawn whole. A longer one is drawn as an excerpt.
 pub const DRAWN_MAX: usize = 100;
@@ -53,7 +54,7 @@ impl Recording {
         let right = spread(&mut bars, left) + GAP;
         let title = match marks {
             Marks::Verdict(verdict) => verdict_name(verdict, lang),
-            Marks::Tried(_) => lang.history().your_order,
+            Marks::Tried(_) => HistoryStrings::of(lang).your_order,
         };
         let title = format!("{title} · {}", self.model.name());
         let (mut body, mut y) = (text(GAP, LINE, &title), LINE);
@@ -128,7 +129,7 @@ impl Recording {
     }
 
     fn legend(&self, bars: &[Bar], lang: Lang) -> Vec<String> {
-        let strings = lang.history();
+        let strings = HistoryStrings::of(lang);
         let mut lines = vec![strings.legend_time.to_owned()];
         for (look, line) in [(ORDERED, strings.legend_order), (CORE, strings.legend_core)] {
             if bars.iter().any(|bar| bar.look == look) {

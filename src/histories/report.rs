@@ -5,6 +5,7 @@ use super::pair::Call;
 use super::{LinModel, Recording};
 use crate::checks::linearizable::{Counterexample, Report, Verdict};
 use crate::i18n::{Lang, say};
+use crate::strings::HistoryStrings;
 
 /// The most operations in a list for people.
 pub const LISTED_MAX: usize = 40;
@@ -88,7 +89,7 @@ pub fn clipped(text: &str, letters_max: usize) -> String {
 
 /// A verdict as a heading.
 pub fn verdict_name(verdict: &Verdict, lang: Lang) -> &'static str {
-    let strings = lang.history();
+    let strings = HistoryStrings::of(lang);
     match verdict {
         Verdict::Linearizable(_) => strings.holds,
         Verdict::Not(_) => strings.fails,
@@ -133,7 +134,7 @@ impl Recording {
         advice: &dyn Fn(&str) -> String,
         lang: Lang,
     ) -> Vec<Passage<'a>> {
-        let strings = lang.history();
+        let strings = HistoryStrings::of(lang);
         let mut all = Vec::new();
         let mut add = |words: &str, places: &'a [usize]| {
             let words = words.to_owned();

@@ -11,8 +11,9 @@ use super::seat;
 use super::settings::{Prefs, Settings};
 use super::shell::Shell;
 use super::stored::RunPage;
-use crate::i18n::{Lang, Strings};
+use crate::i18n::Lang;
 use crate::lessons;
+use crate::strings::Strings;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
@@ -48,7 +49,7 @@ pub fn App() -> Html {
             html! { <OneLesson key={&*hash} {route} /> }
         }
         Route::Page(page, detail) => beside(page, detail, settings.lang),
-        Route::Lesson(_) | Route::NotFound => not_found(settings.lang.strings()),
+        Route::Lesson(_) | Route::NotFound => not_found(Strings::of(settings.lang)),
     };
     let prefs = Prefs {
         settings: *settings,
@@ -147,7 +148,7 @@ fn use_language_of(route: &Route, settings: &UseStateHandle<Settings>) {
 
 /// The title of the document.
 fn title(route: &Route, settings: Settings) -> String {
-    let strings: &Strings = settings.lang.strings();
+    let strings: &Strings = Strings::of(settings.lang);
     let name = strings.site_name;
     let of = |id: &str| lessons::abouts().iter().find(|about| about.id == id);
     match route {

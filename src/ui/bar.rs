@@ -7,6 +7,7 @@ use super::route::only_lang;
 use super::settings::{Prefs, Settings, Theme};
 use super::shell::Props;
 use crate::i18n::{Lang, Text};
+use crate::strings::Strings;
 use yew::prelude::*;
 
 static MENU: Text = Text::new("Menu", "菜单");
@@ -135,7 +136,7 @@ fn language_button(prefs: &Prefs) -> Html {
         <button type="button" class="btn btn--quiet" lang={other.tag()} onclick={switch}
             data-role="language">
             { icon(Sign::Language) }
-            <span>{ other.strings().language_name }</span>
+            <span>{ Strings::of(other).language_name }</span>
         </button>
     }
 }
@@ -143,7 +144,7 @@ fn language_button(prefs: &Prefs) -> Html {
 /// Goes through the themes.
 fn theme_button(prefs: &Prefs) -> Html {
     let settings = prefs.settings;
-    let strings = settings.lang.strings();
+    let strings = Strings::of(settings.lang);
     let (sign, name) = match settings.theme {
         Theme::Auto => (Sign::ThemeAuto, strings.theme_auto),
         Theme::Light => (Sign::ThemeLight, strings.theme_light),

@@ -3,8 +3,9 @@
 use super::act::Act;
 use super::icons::{Sign, icon};
 use super::settings::use_prefs;
-use crate::i18n::{Strings, fill};
+use crate::i18n::fill;
 use crate::session::BranchInfo;
+use crate::strings::Strings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

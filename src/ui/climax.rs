@@ -3,10 +3,11 @@
 use super::act::Act;
 use super::icons::{Sign, icon};
 use crate::checks::{Kind, Verdict};
-use crate::i18n::{Lang, Strings, Text, fill};
+use crate::i18n::{Lang, Text, fill};
 use crate::session::PropertyView;
 use crate::session::values::is_named;
 use crate::sim::{NodeId, RecordId};
+use crate::strings::Strings;
 use std::rc::Rc;
 use yew::prelude::*;
 

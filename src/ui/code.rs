@@ -2,8 +2,8 @@
 
 use super::dialog::Dialog;
 use super::share::Shared;
-use crate::i18n::Strings;
-use crate::session::values;
+use crate::strings::Strings;
+use crate::strings::values;
 use core::fmt::Write as _;
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 use yew::prelude::*;

@@ -8,7 +8,7 @@ use super::share::CopyField;
 use super::store;
 use crate::homework::seat::signed;
 use crate::homework::{Solved, submission};
-use crate::i18n::Strings;
+use crate::strings::Strings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

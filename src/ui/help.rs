@@ -4,6 +4,7 @@ use super::dialog::Dialog;
 use super::map::page_links;
 use super::settings::{Prefs, Settings};
 use crate::i18n::{Lang, Text};
+use crate::strings::{MoreStrings, Strings};
 use yew::prelude::*;
 
 static PAGE: Text = Text::new("In a lesson", "在课程中");
@@ -62,7 +63,7 @@ pub fn help_dialog(prefs: &Prefs, on_close: &Callback<()>) -> Html {
 
 fn keys(prefs: &Prefs) -> Html {
     let settings = prefs.settings;
-    let strings = settings.lang.strings();
+    let strings = Strings::of(settings.lang);
     let keys = [
         (strings.key_space, strings.more().help_space),
         ("Page Down, Page Up", strings.more().help_pages),
@@ -113,7 +114,7 @@ fn keys(prefs: &Prefs) -> Html {
 
 /// The parts of a plate and their meanings, drawn with the stage's own classes so that they look the same.
 fn of_nodes(lang: Lang) -> [(Html, &'static str); 6] {
-    let words = lang.strings().more();
+    let words = MoreStrings::of(lang);
     let plate = |class: &'static str| {
         html! {
             <g {class}>
@@ -158,7 +159,7 @@ fn of_nodes(lang: Lang) -> [(Html, &'static str); 6] {
 
 /// The same of messages, links and the marks of a card.
 fn of_messages(lang: Lang) -> [(Html, &'static str); 5] {
-    let words = lang.strings().more();
+    let words = MoreStrings::of(lang);
     let capsule = html! {
         <>
             <path class="message__shape" d="M-27 16Q-34 16-34 9V-9Q-34-16-27-16H21L34 0 21 16Z" />
@@ -200,7 +201,7 @@ fn of_messages(lang: Lang) -> [(Html, &'static str); 5] {
 fn shapes(lang: Lang) -> Html {
     html! {
         <section>
-            <h3>{ lang.strings().more().help_shapes }</h3>
+            <h3>{ MoreStrings::of(lang).help_shapes }</h3>
             <ul class="legend">
                 { for of_nodes(lang).into_iter().chain(of_messages(lang)).map(|(shape, means)| html! {
                     <li>

@@ -10,11 +10,12 @@ use super::route::LessonRoute;
 use super::stage::pick::toggled;
 use super::stage::{Painter, Pick, Stage};
 use crate::checks::Verdict;
-use crate::i18n::{HomeStrings, Lang, fill};
+use crate::i18n::{Lang, fill};
 use crate::lessons::Opening;
 use crate::scene::SceneMessage;
 use crate::session::Session;
 use crate::sim::{Input, Micros};
+use crate::strings::HomeStrings;
 use kit::board::{Card, Staging};
 use std::rc::Rc;
 use web_sys::HtmlElement;
@@ -168,7 +169,7 @@ impl Component for Hero {
                         on_pick={ctx.link().callback(Msg::Pick)} /></Later>
                 </div>
                 <figcaption>
-                    <p role="status">{ caption(lang.home(), self.phase) }</p>
+                    <p role="status">{ caption(HomeStrings::of(lang), self.phase) }</p>
                     { self.buttons(ctx) }
                 </figcaption>
             </figure>
@@ -267,7 +268,10 @@ impl Hero {
 
     /// One button loses the reply and later begins again, so that it keeps the focus.
     fn buttons(&self, ctx: &Context<Self>) -> Html {
-        let (id, own) = (ctx.props().opening.about.id, ctx.props().lang.home());
+        let (id, own) = (
+            ctx.props().opening.about.id,
+            HomeStrings::of(ctx.props().lang),
+        );
         let is_over = self.phase.is_over();
         let (class, sign, name) = match is_over {
             true => ("btn--quiet", Sign::Restart, own.hero_again),

@@ -10,6 +10,7 @@ use super::route::LessonRoute;
 use super::shell::Shell;
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
+use crate::strings::{HomeStrings, Strings};
 use crate::ui::sheet::Sheet;
 use yew::prelude::*;
 
@@ -42,9 +43,9 @@ fn home(lang: Lang) -> Html {
         <Shell key="home" class="home">
             <Sheet css={STYLE} />
             <section class="hero">
-                <h1 id="promise">{ lang.strings().promise }</h1>
+                <h1 id="promise">{ Strings::of(lang).promise }</h1>
                 // The build makes the page's description of it.
-                <p class="hero__more" hidden=true>{ lang.home().promise_more }</p>
+                <p class="hero__more" hidden=true>{ HomeStrings::of(lang).promise_more }</p>
                 <Later><FirstGlimpse {lang} /></Later>
             </section>
             <Later><LessonMap {lang} /></Later>
@@ -108,8 +109,8 @@ fn failures(lang: Lang) -> Html {
     html! {
         <section class="home__famous" aria-labelledby="famous-title">
             <div class="home__head">
-                <h2 id="famous-title">{ lang.strings().bar_famous }</h2>
-                <a href={FAMOUS_ADDRESS}>{ lang.home().famous }</a>
+                <h2 id="famous-title">{ Strings::of(lang).bar_famous }</h2>
+                <a href={FAMOUS_ADDRESS}>{ HomeStrings::of(lang).famous }</a>
             </div>
             <ul>{ for shown.map(one) }</ul>
         </section>

@@ -10,10 +10,11 @@ use super::panels::tracks::FURTHER;
 use super::place;
 use super::route::{LessonRoute, Page};
 use super::store::{self, use_other_tabs};
-use crate::i18n::{Lang, Strings, fill};
+use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Story};
-use crate::session::values;
 use crate::session::{About, Stage};
+use crate::strings::values;
+use crate::strings::{HomeStrings, Strings};
 use gloo_events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
@@ -36,7 +37,7 @@ pub struct Props {
 /// The lesson map: the lessons of each stage in the life of a fault.
 #[component]
 pub fn LessonMap(props: &Props) -> Html {
-    let (lang, own) = (props.lang, props.lang.home());
+    let (lang, own) = (props.lang, HomeStrings::of(props.lang));
     use_other_tabs();
     let section = use_node_ref();
     use_effect_with(section.clone(), |section| {
@@ -62,7 +63,7 @@ pub fn LessonMap(props: &Props) -> Html {
             <ol class="map">
                 { for Stage::ALL.into_iter().filter_map(|stage| one_stage(stage, lang)) }
             </ol>
-            if has_solved() { { may_go(lang.strings()) } }
+            if has_solved() { { may_go(lang) } }
         </section>
     }
 }
@@ -123,7 +124,7 @@ pub(super) fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
 
 /// A stage with its lessons; a stage without any is not shown.
 fn one_stage(stage: Stage, lang: Lang) -> Option<Html> {
-    let (name, note) = values::stage(lang.home(), stage);
+    let (name, note) = values::stage(HomeStrings::of(lang), stage);
     let mut there = lessons::abouts()
         .iter()
         .filter(|about| about.stage == stage)
@@ -141,7 +142,10 @@ fn one_stage(stage: Stage, lang: Lang) -> Option<Html> {
 fn tile(about: &'static About, lang: Lang) -> Html {
     let solved = match solved_before(about.id).len() {
         0 => None,
-        count => Some(fill(lang.home().solved_count, &[&count.to_string()])),
+        count => Some(fill(
+            HomeStrings::of(lang).solved_count,
+            &[&count.to_string()],
+        )),
     };
     let core = lessons::stories(about.id).first();
     let minutes = minutes(core.map_or(about.minutes, |it| it.minutes.into()), lang);
@@ -167,7 +171,7 @@ fn tile(about: &'static About, lang: Lang) -> Html {
 
 /// "11 min".
 pub(super) fn minutes(count: u16, lang: Lang) -> String {
-    fill(lang.strings().minutes, &[&count.to_string()])
+    fill(Strings::of(lang).minutes, &[&count.to_string()])
 }
 
 /// The ways to the stories after a lesson's first, folded.
@@ -199,7 +203,7 @@ fn prerequisites(about: &About, lang: Lang) -> Option<String> {
     let named = abouts.filter(|other| about.after.contains(&other.id));
     let titles: Vec<&str> = named.map(|other| other.title.get(lang)).collect();
     let titles = titles.join(lang.pick(", ", "、"));
-    Some(fill(lang.home().after, &[&titles]))
+    Some(fill(HomeStrings::of(lang).after, &[&titles]))
 }
 
 /// The stage of a lesson as the build draws it, small and without words.

@@ -1,7 +1,7 @@
 //! Notices, which report a failure or a completed action and what the reader can do about it.
 
 use super::icons::{Sign, icon};
-use crate::i18n::Strings;
+use crate::strings::Strings;
 use yew::prelude::*;
 
 /// How a notice is meant.

@@ -3,6 +3,7 @@
 
 use super::settings::use_prefs;
 use crate::i18n::fill;
+use crate::strings::StorageStrings;
 use js_sys::{Array, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -41,7 +42,7 @@ impl Drop for Talk {
 /// The button, and how far it is.
 #[component]
 pub fn KeepOffline() -> Html {
-    let more = use_prefs().strings().more();
+    let strings = StorageStrings::of(use_prefs().lang());
     let kept = use_state(|| Kept::Idle);
     let talk = use_mut_ref(|| None::<Talk>);
     let ask = {
@@ -66,10 +67,10 @@ pub fn KeepOffline() -> Html {
     }
     let said = match *kept {
         Kept::Idle | Kept::Of(_, 0.0) => String::new(),
-        Kept::Of(done, of) => fill(more.offline_of, &[&done.to_string(), &of.to_string()]),
-        Kept::All => more.offline_all.to_owned(),
-        Kept::Failed => more.offline_failed.to_owned(),
-        Kept::Refused => more.offline_refused.to_owned(),
+        Kept::Of(done, of) => fill(strings.offline_of, &[&done.to_string(), &of.to_string()]),
+        Kept::All => strings.offline_all.to_owned(),
+        Kept::Failed => strings.offline_failed.to_owned(),
+        Kept::Refused => strings.offline_refused.to_owned(),
     };
     let press = {
         let kept = kept.setter();
@@ -82,10 +83,10 @@ pub fn KeepOffline() -> Html {
     html! {
         <div class="offline" data-role="offline">
             if is_idle {
-                <button type="button" class="btn" onclick={press}>{ more.offline_keep }</button>
+                <button type="button" class="btn" onclick={press}>{ strings.offline_keep }</button>
             }
             if let Kept::Of(done, of) = *kept {
-                <progress max={of.max(1.0).to_string()} value={done.to_string()} aria-label={more.offline_keep} />
+                <progress max={of.max(1.0).to_string()} value={done.to_string()} aria-label={strings.offline_keep} />
             }
             <span role="status" aria-busy={matches!(*kept, Kept::Of(..)).to_string()}>{ said }</span>
         </div>

@@ -6,6 +6,7 @@
 use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::Session;
+use crate::strings::{DiagramStrings, Strings};
 use crate::ui::stage::px;
 use js_sys::{Array, encode_uri_component};
 use wasm_bindgen::{JsCast, JsValue};
@@ -59,9 +60,9 @@ const WIDTH_MIN: f64 = 560.0;
 
 /// The caption for a picture of a run: the lesson, the seed, the moment and the broken variant, if any.
 pub fn caption(run: &dyn Session, lang: Lang) -> String {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let title = run.about().title.get(lang);
-    let seed = format!("{} {}", strings.seed.to_lowercase(), run.seed());
+    let seed = format!("{} {}", strings.more().seed.to_lowercase(), run.seed());
     let now = run.status().now.to_string();
     let mut said = vec![strings.site_name.to_owned(), title.to_owned(), seed, now];
     if let Some(variant) = run.params().broken_variant(run.param_specs()) {
@@ -72,7 +73,7 @@ pub fn caption(run: &dyn Session, lang: Lang) -> String {
 
 /// The buttons that save a picture, as vectors and as pixels.
 pub fn buttons(lang: Lang, picture: Picture, caption: &Callback<(), String>) -> Html {
-    let strings = lang.diagrams();
+    let strings = DiagramStrings::of(lang);
     let (svg, png) = match picture {
         Picture::Stage => (strings.stage_svg, strings.stage_png),
         Picture::SpaceTime => (strings.space_time_svg, strings.space_time_png),
@@ -97,7 +98,7 @@ pub fn buttons(lang: Lang, picture: Picture, caption: &Callback<(), String>) -> 
 
 /// The buttons for every picture that the page can be saved as just now.
 pub fn pictures(lang: Lang, run: &dyn Session) -> Html {
-    let strings = lang.diagrams();
+    let strings = DiagramStrings::of(lang);
     let caption = caption(run, lang);
     let caption = Callback::from(move |()| caption.clone());
     let is_open = Picture::SpaceTime.drawing().is_some();

@@ -5,6 +5,7 @@ use super::dialog::Dialog;
 use super::panels::prose::{Prose, halves, prose_text};
 use crate::i18n::{Lang, fill};
 use crate::lessons::Section;
+use crate::strings::Strings;
 use yew::prelude::*;
 
 /// The properties of [`Quiz`].
@@ -57,7 +58,7 @@ impl Place {
 /// The questions, over all of the screen.
 #[component]
 pub fn Quiz(props: &Props) -> Html {
-    let strings = props.lang.strings();
+    let strings = Strings::of(props.lang);
     let more = strings.more();
     let place = use_state(Place::default);
     let questions: Vec<&Section> = props.prose.under("quiz.").collect();

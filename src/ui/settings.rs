@@ -2,7 +2,8 @@
 
 use super::place;
 use super::store;
-use crate::i18n::{Lang, Strings};
+use crate::i18n::Lang;
+use crate::strings::Strings;
 use yew::prelude::*;
 
 /// The page's colour theme.
@@ -126,7 +127,7 @@ impl Prefs {
 
     /// The interface strings of the language.
     pub const fn strings(&self) -> &'static Strings {
-        self.settings.lang.strings()
+        Strings::of(self.settings.lang)
     }
 }
 

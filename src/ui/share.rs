@@ -5,11 +5,12 @@ use super::icons::{Sign, icon};
 use super::picture::save;
 use super::said::{CHARS_MAX, clean, encoded};
 use super::settings::use_prefs;
-use crate::i18n::{Strings, fill};
+use crate::i18n::fill;
 use crate::session::LinkError;
 use crate::session::export::Format;
-use crate::session::values;
 use crate::sim::{Micros, digest_hex};
+use crate::strings::Strings;
+use crate::strings::values;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -183,7 +184,7 @@ pub fn CopyField(props: &CopyProps) -> Html {
             let (field, outcome, text) = (field.clone(), outcome.clone(), text.clone());
             spawn_local(async move {
                 if copy(&text).await {
-                    outcome.set(strings.copied);
+                    outcome.set(strings.more().copied);
                     return;
                 }
                 if let Some(field) = field.cast::<HtmlTextAreaElement>() {

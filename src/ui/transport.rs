@@ -7,8 +7,9 @@ use super::play::{
     SPEED_MILLI_MAX, SPEED_MILLI_MIN, slider_to_speed, speed_to_slider, speed_words,
 };
 use super::settings::use_prefs;
-use crate::i18n::{Strings, fill};
+use crate::i18n::fill;
 use crate::session::Status;
+use crate::strings::Strings;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

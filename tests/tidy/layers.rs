@@ -5,7 +5,7 @@ use super::session::SESSION;
 use super::source::{Source, closing, is_word, words};
 
 /// Each folder with those that it may name. `i18n` and `scene` are leaves beside the tower.
-const MAY_NAME: [(&str, &[&str]); 15] = [
+const MAY_NAME: [(&str, &[&str]); 16] = [
     ("sim", &[]),
     ("i18n", &[]),
     ("scene", &["sim"]),
@@ -41,7 +41,8 @@ const MAY_NAME: [(&str, &[&str]); 15] = [
         ],
     ),
     ("homework", &["sim", "session", "lessons", "i18n"]),
-    ("histories", &["checks", "session", "i18n"]),
+    ("histories", &["checks", "session", "strings", "i18n"]),
+    ("strings", &["sim", "checks", "session", "i18n"]),
     ("ui", BELOW_THE_FACES),
     ("cli", BELOW_THE_FACES),
 ];
@@ -54,6 +55,7 @@ const BELOW_THE_FACES: &[&str] = &[
     "lessons",
     "homework",
     "histories",
+    "strings",
     "board",
     "scene",
     "i18n",

@@ -10,6 +10,7 @@ use netsplit::i18n::{Lang, fill};
 use netsplit::lessons;
 use netsplit::session::{Params, TaskView};
 use netsplit::sim::ENGINE_VERSION;
+use netsplit::strings::LabStrings;
 use netsplit::ui::act::Act;
 use netsplit::ui::app::App;
 use netsplit::ui::lab::Lab;
@@ -380,7 +381,7 @@ async fn a_file_brings_what_is_missing_and_a_bad_one_loses_nothing() {
     begin();
     let run = link("raft");
     keep("solved.raft", &format!("two-terms={run}"));
-    let lab = Lang::En.lab();
+    let lab = LabStrings::EN;
     let tasks = page(Page::Tasks, "").await;
     let solved = |id: &str, link: Option<&String>| Solved {
         id: id.to_owned(),
@@ -457,7 +458,7 @@ async fn forgetting_asks_first() {
     begin();
     keep("solved.retry", "storm");
     keep("name", "Ada");
-    let lab = Lang::En.lab();
+    let lab = LabStrings::EN;
     let tasks = page(Page::Tasks, "").await;
     tasks.click("[data-role=forget]").await;
     click(&tasks.named(lab.forget_no)).await;
@@ -505,7 +506,7 @@ async fn what_is_pasted_is_graded_in_the_words_of_the_command_line() {
     let field = teach.one("[data-role=grading] textarea");
     let grade = async |text: &str, count: usize| {
         field.unchecked_ref::<HtmlTextAreaElement>().set_value(text);
-        click(&teach.named(Lang::En.lab().grade_start)).await;
+        click(&teach.named(LabStrings::EN.grade_start)).await;
         while !teach.all("[aria-busy=true]").is_empty() {
             wait_ms(5).await;
         }

@@ -9,6 +9,7 @@ use netsplit::session::{
     SpaceTimeArrow,
 };
 use netsplit::sim::{MessageId, Micros, NodeId, RecordId};
+use netsplit::strings::DiagramStrings;
 use netsplit::ui::act::{Act, EventQuery};
 use netsplit::ui::panels::code::CodePanel;
 use netsplit::ui::panels::history::history;
@@ -171,9 +172,9 @@ async fn the_history_has_a_bar_and_a_row_for_each_request() {
     let rows = panel.all("tbody tr");
     let text = |index: usize| rows[index].text_content().unwrap_or_default();
     assert!(
-        text(0).contains("write x = 2") && text(0).contains(Lang::En.diagrams().outcome_pending)
+        text(0).contains("write x = 2") && text(0).contains(DiagramStrings::EN.outcome_pending)
     );
-    assert!(text(1).contains(Lang::En.diagrams().outcome_unknown));
+    assert!(text(1).contains(DiagramStrings::EN.outcome_unknown));
     assert!(text(2).contains("C1") && text(2).contains("written"));
     panel.click("tbody tr:last-child button").await;
     let expect = [Act::Why(RecordId(9)), Act::Why(RecordId(10)), Act::Seek(5)];
@@ -312,7 +313,7 @@ async fn a_cut_is_moved_by_keys_and_says_at_once_whether_it_is_consistent() {
         on,
     });
     let panel = Mounted::<SpaceTimePanel>::with(props).await;
-    let strings = Lang::En.diagrams();
+    let strings = DiagramStrings::EN;
     assert!(
         panel.all("[role=slider]").is_empty(),
         "until it is asked for"
@@ -428,7 +429,7 @@ async fn the_waterfall_has_a_row_for_each_span_that_keys_reach() {
     assert!(
         panel
             .text(".empty")
-            .contains(Lang::En.diagrams().waterfall_empty)
+            .contains(DiagramStrings::EN.waterfall_empty)
     );
 }
 

@@ -3,12 +3,13 @@
 use crate::common::forms::type_into;
 use crate::common::selects::choose;
 use crate::common::{EN, Mounted, click, fresh, press};
-use netsplit::i18n::{LabStrings, Lang, Text, fill};
+use netsplit::i18n::{Lang, Text, fill};
 use netsplit::scene::Tint;
 use netsplit::session::Params;
 use netsplit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use netsplit::session::measurement::Measurement;
 use netsplit::session::{Param, ParamKind, span, span_ends};
+use netsplit::strings::LabStrings;
 use netsplit::ui::panels::measure::{Bench, Experiments, MeasurePanel, Props};
 use std::time::Duration;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -278,7 +279,7 @@ async fn another_language_and_a_stray_key_leave_what_was_measured() {
         ..props(&bench)
     };
     panel.update(in_chinese).await;
-    assert_eq!(panel.text(RUN), Lang::Zh.lab().measure_again);
+    assert_eq!(panel.text(RUN), LabStrings::ZH.measure_again);
     let after = cells(&panel);
     assert_eq!((after[0].as_str(), &after[1]), ("一", &before[1]));
 }

@@ -8,6 +8,7 @@ use crate::common::{EN, Mounted, click, document, keep, press};
 use netsplit::i18n::{Lang, Text, fill};
 use netsplit::lessons;
 use netsplit::session::{Choice, Params, PropertyView, asked_rule};
+use netsplit::strings::LabStrings;
 use netsplit::ui::app::App;
 use netsplit::ui::course::{Chosen, Course};
 use netsplit::ui::lab::Lab;
@@ -48,7 +49,7 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     hash("#/teach");
     let teach = page(Page::Teach, "").await;
     assert!(teach.all("[data-role=course-link]").is_empty());
-    assert!(teach.text(RESULT).contains(Lang::En.lab().teach_none));
+    assert!(teach.text(RESULT).contains(LabStrings::EN.teach_none));
     tick(&teach, "[data-choice=retry]", true).await;
     tick(&teach, "[data-choice=raft]", true).await;
     assert_eq!(query(&teach), "l=retry;raft&v=1");
@@ -76,13 +77,13 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     type_into(&teach.one("[data-role=title]"), "Week 3").await;
     let expect = "l=retry;raft:two-terms,lost-entry:vote-not-persisted&title=Week%203&lang=en&v=1";
     assert_eq!(query(&teach), expect);
-    let open = teach.named(Lang::En.lab().teach_open);
+    let open = teach.named(LabStrings::EN.teach_open);
     assert_eq!(href(&open), format!("#/course?{expect}"));
     tick(&teach, "[data-choice=retry]", false).await;
     assert!(query(&teach).starts_with("l=raft:two-terms,lost-entry:"));
     let mut teach = teach;
     teach.update(props(Page::Teach, "", Lang::Zh)).await;
-    let zh = Lang::Zh.lab();
+    let zh = LabStrings::ZH;
     assert!(teach.text(RESULT).contains(zh.teach_result));
     assert!(query(&teach).starts_with("l=raft:two-terms,lost-entry:"));
     drop(teach);
@@ -133,7 +134,7 @@ async fn how_long_a_title_may_be_is_said_before_it_is_cut() {
     begin();
     hash("#/teach");
     let teach = page(Page::Teach, "").await;
-    let said = |left: usize| fill(Lang::En.lab().teach_title_left, &["80", &left.to_string()]);
+    let said = |left: usize| fill(LabStrings::EN.teach_title_left, &["80", &left.to_string()]);
     assert_eq!(teach.text("#help-title"), said(80));
     type_into(&teach.one("[data-role=title]"), "第 3 周").await;
     assert_eq!(teach.text("#help-title"), said(75));
@@ -152,7 +153,7 @@ async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacki
     keep("solved.raft", &format!("two-terms={}", link("raft")));
     let course = page(Page::Course, COURSE).await;
     assert_eq!(course.text("h1"), "Week 3");
-    let lacking = fill(Lang::En.lab().course_lacks, &["raft/gone, gone-too"]);
+    let lacking = fill(LabStrings::EN.course_lacks, &["raft/gone, gone-too"]);
     assert_eq!(course.text("[data-role=lacking]").trim(), lacking);
     let lessons: Vec<_> = course.all("[data-lesson]");
     let ids: Vec<_> = lessons
@@ -170,14 +171,14 @@ async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacki
     );
     let open = href(&course.one("[data-lesson=raft] a.btn--primary"));
     assert_eq!(open, format!("#/lesson/raft?course={COURSE}"));
-    let change = course.named(Lang::En.lab().course_change);
+    let change = course.named(LabStrings::EN.course_change);
     assert_eq!(href(&change), format!("#/teach?{COURSE}"));
 }
 
 #[wasm_bindgen_test]
 async fn a_damaged_course_says_what_to_do() {
     begin();
-    let lab = Lang::En.lab();
+    let lab = LabStrings::EN;
     for (query, words) in [
         ("l=raft:two-terms;ret", lab.course_damaged),
         ("l=raft&v=9", lab.course_newer),
@@ -196,7 +197,7 @@ async fn the_course_that_was_opened_last_is_found_again() {
     let app = Mounted::<App>::with(()).await;
     assert!(
         app.text("[data-page=course]")
-            .contains(Lang::En.lab().course_none)
+            .contains(LabStrings::EN.course_none)
     );
     drop(app);
     page(Page::Course, "l=raft&title=Week%203&v=1").await;
@@ -342,7 +343,7 @@ async fn a_course_in_one_language_is_worn_and_not_switched() {
     assert!(app.all("[data-role=language]").is_empty());
     assert!(
         app.text("[data-page=course]")
-            .contains(Lang::Zh.lab().course_open)
+            .contains(LabStrings::ZH.course_open)
     );
     drop(app);
     begin();
@@ -373,7 +374,7 @@ async fn a_guide_has_notes_solutions_mistakes_variants_and_sources() {
             guide.text("h1").contains(entry.about.title.get(Lang::En)),
             "{id}"
         );
-        assert!(!guide.named(EN.print).has_attribute("disabled"));
+        assert!(!guide.named(EN.more().print).has_attribute("disabled"));
         let headings: Vec<String> = guide.all("h2").iter().map(text).collect();
         let prose = Prose(crate::common::words::of(id, Lang::En));
         let title = |part: &str| prose.get(part).expect("every lesson has it").0.to_owned();
@@ -440,7 +441,7 @@ async fn one_lesson_and_one_variant_can_be_asked_for() {
     let raft = page(Page::Broken, "raft/commit-by-counting").await;
     assert_eq!(raft.all("[data-lesson]").len(), 1);
     assert!(raft.one("[data-lesson=raft]").has_attribute("open"));
-    assert_eq!(href(&raft.named(Lang::En.lab().broken_all)), "#/broken");
+    assert_eq!(href(&raft.named(LabStrings::EN.broken_all)), "#/broken");
     let asked = raft.one("[data-variant=commit-by-counting]");
     assert_eq!(document().active_element(), Some(asked));
 }
@@ -492,7 +493,7 @@ async fn a_variant_says_what_it_breaks_how_it_is_found_and_who_had_it() {
         "Election safety: No term has two leaders.",
         "within 400 runs",
         "netsplit fuzz raft --variant vote-not-persisted",
-        Lang::En.lab().broken_real,
+        LabStrings::EN.broken_real,
         "A system of 2020 had it.",
     ] {
         assert!(words.contains(part), "{part} is not in {words}");
@@ -527,7 +528,7 @@ async fn a_breakage_names_a_property_that_its_lesson_has() {
         for breakage in (entry.breakages)() {
             let case = shown.one(&format!("[data-variant={}]", breakage.variant));
             let runs = breakage.runs_max.to_string();
-            let found = fill(Lang::En.lab().broken_found, &[&runs]);
+            let found = fill(LabStrings::EN.broken_found, &[&runs]);
             assert!(
                 text(&case).contains(&found),
                 "{}: {}",

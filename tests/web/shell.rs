@@ -6,6 +6,7 @@ use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::LinkError;
 use netsplit::sim::Micros;
+use netsplit::strings::{HomeStrings, Strings};
 use netsplit::ui::app::App;
 use netsplit::ui::code::code_dialog;
 use netsplit::ui::live::{Live, PAUSE_MS};
@@ -49,7 +50,7 @@ async fn home_shows_a_real_run_whose_reply_can_be_lost_before_it_is_sent() {
     assert_eq!(app.all(".glimpse .message").len(), 1, "a payment flies");
     app.click(".hero__start button").await;
     assert_eq!(app.all(".glimpse .message--lost").len(), 1);
-    assert_eq!(app.text(".hero [role=status]"), Lang::En.home().hero_lost);
+    assert_eq!(app.text(".hero [role=status]"), HomeStrings::EN.hero_lost);
 }
 
 #[wasm_bindgen_test]
@@ -57,13 +58,13 @@ async fn the_language_switch_changes_words_lang_and_what_is_kept() {
     fresh();
     let app = Mounted::<App>::with(()).await;
     app.click("[data-role=language]").await;
-    assert_eq!(app.text("h1"), Lang::Zh.strings().promise);
+    assert_eq!(app.text("h1"), Strings::ZH.promise);
     let root = document().document_element().expect("a root");
     assert_eq!(root.get_attribute("lang").as_deref(), Some("zh-CN"));
-    assert!(document().title().contains(Lang::Zh.strings().promise));
+    assert!(document().title().contains(Strings::ZH.promise));
     drop(app);
     let again = Mounted::<App>::with(()).await;
-    assert_eq!(again.text("h1"), Lang::Zh.strings().promise);
+    assert_eq!(again.text("h1"), Strings::ZH.promise);
     again.click("[data-role=language]").await;
     assert_eq!(again.text("h1"), EN.promise);
 }

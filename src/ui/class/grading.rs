@@ -7,6 +7,7 @@ use crate::homework::check::Checked;
 use crate::homework::intake::Pile;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
+use crate::strings::LabStrings;
 use crate::ui::lab::thread::{OF_CLASS, Thread, Word};
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
@@ -108,7 +109,7 @@ impl Component for Grading {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { syllabus, lang } = ctx.props();
-        let (lab, link) = (lang.lab(), ctx.link());
+        let (lab, link) = (LabStrings::of(*lang), ctx.link());
         let dropped = link.batch_callback(|event: DragEvent| {
             let files = listed(event.data_transfer()?.files());
             // The browser inserts dropped text into the field itself.
@@ -160,7 +161,7 @@ impl Grading {
         LAST.take();
         self.notes.clear();
         let (round, link, lang) = (self.round.get(), ctx.link().clone(), ctx.props().lang);
-        let lab = lang.lab();
+        let lab = LabStrings::of(lang);
         spawn_local(async move {
             let pasted = pasted.map(|text| (lab.grade_pasted.to_owned(), text.into_bytes()));
             let (mut read, mut unread, mut taken) = (Vec::from_iter(pasted), Vec::new(), 0);
@@ -304,7 +305,7 @@ impl Grading {
         let said = match all {
             0 => say!(lang, "Reading the files…", "正在读取文件……"),
             _ => fill(
-                lang.lab().grade_done,
+                LabStrings::of(lang).grade_done,
                 &counts.each_ref().map(|count| &**count),
             ),
         };

@@ -4,6 +4,7 @@ use super::files::save;
 use crate::homework::scorm::{LAUNCH, Package};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
+use crate::strings::Strings;
 use crate::ui::{chunks, place};
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
@@ -93,7 +94,7 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
         package.add(file, &bytes).ok_or_else(|| lost(file))?;
     }
     let title = match &*syllabus.course.title {
-        "" => lang.strings().site_name,
+        "" => Strings::of(lang).site_name,
         title => title,
     };
     let course = serde_json::json!({

@@ -10,6 +10,7 @@ use crate::homework::marks::Marks;
 use crate::homework::syllabus::Syllabus;
 use crate::homework::{COLUMNS, csv};
 use crate::i18n::{Lang, fill, say};
+use crate::strings::LabStrings;
 use crate::ui::chunks;
 use std::ops::Range;
 use std::rc::Rc;
@@ -44,7 +45,7 @@ type Book = Option<Result<Rc<(String, Gradebook)>, String>>;
 
 #[component]
 pub fn Results(props: &Props) -> Html {
-    let (lang, lab) = (props.lang, props.lang.lab());
+    let (lang, lab) = (props.lang, LabStrings::of(props.lang));
     let counts_sites = use_state(|| false);
     let book = use_state(|| Book::None);
     let mut rules = props.syllabus.rules(chunks::entry, &props.graded.checked);
@@ -138,7 +139,7 @@ fn choosing(book: UseStateSetter<Book>, lang: Lang) -> Callback<Vec<File>> {
         let Some(file) = chosen.into_iter().next() else {
             return;
         };
-        let (book, lab) = (book.clone(), lang.lab());
+        let (book, lab) = (book.clone(), LabStrings::of(lang));
         spawn_local(async move {
             let bytes = files::bytes(&file, 0)
                 .await

@@ -5,6 +5,7 @@ use crate::homework::check::Checked;
 use crate::homework::marks::{Mark, Marks};
 use crate::i18n::{Lang, say};
 use crate::session::lesson_of;
+use crate::strings::LabStrings;
 use crate::ui::hand_in::run_address;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::texts;
@@ -108,7 +109,7 @@ pub fn MarksTable(props: &Props) -> Html {
             <div class="marks" tabindex="0" role="group" aria-label={lang.pick("Marks", "成绩")} data-role="marks">
                 <table>
                     <thead><tr>
-                        { head(By::Name, lang.lab().grade_name.into(), None) }
+                        { head(By::Name, LabStrings::of(lang).grade_name.into(), None) }
                         { head(By::Total, lang.pick("Total", "总分").into(), None) }
                         { for tasks }
                         { head(By::Notes, lang.pick("Notes", "备注").into(), None) }
@@ -148,7 +149,7 @@ fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
     };
     match one.link.as_ref().and_then(address) {
         Some(href) => {
-            html! { <a {href} target="_blank" rel="noopener" title={lang.lab().open_run}>{ words }</a> }
+            html! { <a {href} target="_blank" rel="noopener" title={LabStrings::of(lang).open_run}>{ words }</a> }
         }
         None => words,
     }
@@ -157,7 +158,7 @@ fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
 #[component]
 pub fn HandIns(props: &Props) -> Html {
     let (shown, lang) = (&*props.shown, props.shown.lang);
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let (page, pager) = use_pages(shown.graded.checked.len(), ROWS_MAX, lang);
     let row = |at: usize| {
         let one = &shown.graded.checked[at];

@@ -7,6 +7,7 @@ use crate::explore::Budgets;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{Entry, SEED, proof_with, task_of};
 use crate::session::{BUILT_RUNS, Built, HuntEnd, HuntFind, HuntProgress, Rule, built_task, rules};
+use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::lesson_page::come_to;
@@ -183,7 +184,7 @@ impl Component for Build {
         let Some(built) = desk.built(rules) else {
             return Html::default();
         };
-        let words = props.lang.lab();
+        let words = LabStrings::of(props.lang);
         let is_working = desk.work.is_some();
         let press = ctx.link().callback(|_: MouseEvent| Msg::Try);
         html! {
@@ -215,7 +216,7 @@ fn hand_in(props: &Props, built: Built) -> Html {
         return Html::default();
     }
     let press = props.hand_in.reform(move |_: MouseEvent| built.rule.id);
-    let words = props.lang.strings().more().hand_in_open;
+    let words = MoreStrings::of(props.lang).hand_in_open;
     html! { <button type="button" class="btn" data-role="hand-in" onclick={press}>{ words }</button> }
 }
 
@@ -253,11 +254,11 @@ fn choice(ctx: &Context<Build>, rules: &'static [Rule], shown: &Rule) -> Html {
         Some(html! {
             <button type="button" class="btn" data-rule={rule.id} aria-pressed={is_shown.to_string()} onclick={press}>
                 { prose.title(&format!("task.{task}")) }
-                if known { { light(lang.strings(), true) } }
+                if known { { light(Strings::of(*lang), true) } }
             </button>
         })
     });
-    html! { <div class="build__rules" role="group" aria-label={lang.lab().build_rules}>{ for all }</div> }
+    html! { <div class="build__rules" role="group" aria-label={LabStrings::of(*lang).build_rules}>{ for all }</div> }
 }
 
 /// The rule's description and its lines.
@@ -278,7 +279,7 @@ fn lines(ctx: &Context<Build>, built: Built) -> Html {
         <fieldset>
             <legend><h2>{ title }</h2></legend>
             { prose_text(html) }
-            <p class="quiet">{ lang.lab().build_note }</p>
+            <p class="quiet">{ LabStrings::of(*lang).build_note }</p>
             { for all }
         </fieldset>
     }
@@ -291,7 +292,7 @@ fn line_words(rule: &Rule, line: &str) -> String {
 
 /// The result for the chosen lines, without revealing which line would have fixed the rule.
 fn result(props: &Props, built: Built, end: &End) -> Html {
-    let words = props.lang.lab();
+    let words = LabStrings::of(props.lang);
     let (good, said) = match end {
         End::NoThread => {
             return html! { <p class="notice notice--bad" role="alert">{ words.search_no_thread }</p> };
@@ -329,7 +330,7 @@ fn reason(props: &Props, rule: &Rule, line: &str) -> Html {
 }
 
 fn broke(props: &Props, runs: u32, find: &HuntFind) -> Html {
-    let words = props.lang.lab();
+    let words = LabStrings::of(props.lang);
     let links = [
         find.smallest.as_ref().map(|small| &small.2),
         find.link.as_ref(),

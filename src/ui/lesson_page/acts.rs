@@ -7,8 +7,8 @@ use super::{COACHED, INSIDE, LessonPage, Links, Mode, Msg, Open, RunCell, inspec
 use crate::i18n::fill;
 use crate::scene::groups_without;
 use crate::session::Params;
-use crate::session::values::input_error;
 use crate::sim::{Input, InputError, NodeId, RecordId};
+use crate::strings::values::input_error;
 use crate::ui::act::{Act, Thing};
 use crate::ui::chunks::{self, Chunk};
 use crate::ui::notices::Tone;

@@ -5,6 +5,7 @@ use crate::checks::Verdict;
 use crate::i18n::Text;
 use crate::session::Status;
 use crate::sim::{Input, Micros};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks::{self, Chunk, Coming};
 use crate::ui::dropdown::Dropdown;
@@ -48,7 +49,7 @@ impl LessonPage {
             <>
                 <div class="picker__parts">{ for parts }</div>
                 { tracks_row(lang, &**run.borrow(), &self.links.act) }
-                <ol class="picker__cards" aria-label={lang.strings().story}>{ for cards }</ol>
+                <ol class="picker__cards" aria-label={Strings::of(lang).story}>{ for cards }</ol>
             </>
         }
     }
@@ -148,7 +149,7 @@ impl LessonPage {
                         { icon(Sign::Restart) }<span>{ AGAIN.get(lang) }</span>
                     </button>
                 }
-                { play_button(lang.strings(), status, self.is_playing(), &links.act) }
+                { play_button(Strings::of(lang), status, self.is_playing(), &links.act) }
                 if self.is_free() { { self.steps(status) } }
                 { self.request(request, Some("request")) }
                 <Dropdown role="break" class="btn" {face}>

@@ -5,6 +5,7 @@ use crate::checks::{Kind, Verdict};
 use crate::i18n::fill;
 use crate::session::{MarkKind, Session};
 use crate::sim::Micros;
+use crate::strings::Strings;
 use crate::ui::climax::Climax;
 use crate::ui::route::LessonRoute;
 use std::rc::Rc;
@@ -63,7 +64,7 @@ impl LessonPage {
         Some(Climax {
             name: Climax::headline(&property, lang),
             sentence: fill(
-                lang.strings().overdue,
+                Strings::of(lang).overdue,
                 &[&at.to_string(), property.claim.get(lang)],
             )
             .into(),

@@ -4,6 +4,7 @@ use super::{LessonPage, Open, Words};
 use crate::session::export::export;
 use crate::session::{Session, repairs};
 use crate::sim::Input;
+use crate::strings::Strings;
 use crate::ui::code::code_dialog;
 use crate::ui::hand_in::{HandIn, kept_runs};
 use crate::ui::help::help_dialog;
@@ -58,10 +59,10 @@ impl LessonPage {
                 let pictures = pictures(lang, &**run.borrow());
                 let run = run.clone();
                 let export = Callback::from(move |format| export(&**run.borrow(), format, lang));
-                share_dialog(lang.strings(), &shared, &export, pictures, &links.close)
+                share_dialog(Strings::of(lang), &shared, &export, pictures, &links.close)
             }
             Open::Code(shared) => {
-                code_dialog(lang.strings(), &self.linked(shared, run), &links.close)
+                code_dialog(Strings::of(lang), &self.linked(shared, run), &links.close)
             }
             Open::HandIn(task) => {
                 let lesson = run.borrow().about().id;

@@ -2,12 +2,13 @@
 
 use super::{LessonPage, Mode};
 use crate::scene::{Scene, Vital};
-use crate::session::values::input_error;
 use crate::session::{
     BranchInfo, EventKind, PredictionView, PropertyView, RequestChoice, Session, Status, StoryView,
     TaskView, TimelineMark,
 };
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
+use crate::strings::Strings;
+use crate::strings::values::input_error;
 use crate::ui::climax::Climax;
 use crate::ui::menus::{Facts, RoleRef};
 use kit::board::Staging;
@@ -187,7 +188,7 @@ fn keep_slice<T: PartialEq>(old: &mut Rc<[T]>, new: Vec<T>) {
     }
 }
 
-fn facts(run: &dyn Session, scene: &Scene, strings: &'static crate::i18n::Strings) -> Facts {
+fn facts(run: &dyn Session, scene: &Scene, strings: &'static Strings) -> Facts {
     let down = scene.nodes.iter().filter(|node| node.vital == Vital::Down);
     let roles = run.roles().iter().map(|role| {
         let crash = Input::Node(Target::Role(role.role), NodeFault::Crash);

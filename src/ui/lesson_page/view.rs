@@ -3,10 +3,11 @@
 use super::controls::panels_coming;
 use super::pointing::{thing_of, word_of};
 use super::{Ask, LessonPage, Mode, Msg, Open, RunCell, Tools, Words};
-use crate::i18n::{Strings, fill};
-use crate::session::values::link_error;
+use crate::i18n::fill;
 use crate::session::{LinkError, Status};
 use crate::sim::digest_hex;
+use crate::strings::Strings;
+use crate::strings::values::link_error;
 use crate::ui::act::{Act, Thing};
 use crate::ui::chunks::{self, Chunk, Coming, over};
 use crate::ui::climax::climax_card;

@@ -4,12 +4,13 @@ use super::model::{Amount, Group, Item, Kind};
 use super::words;
 use crate::i18n::{Lang, Text};
 use crate::scene::Scene;
-use crate::session::values::input_error;
 use crate::session::{LieChoice, Session, short};
 use crate::sim::{
     DiskFault, Input, Latency, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault,
     NodeId,
 };
+use crate::strings::Strings;
+use crate::strings::values::input_error;
 use crate::ui::stage::Pick;
 
 /// Builds actions, each with the reason it is currently unavailable, if any.
@@ -57,7 +58,7 @@ impl Maker<'_> {
         let errors = inputs.iter().map(|input| self.session.check(input).err());
         let errors: Option<Vec<_>> = errors.collect();
         let first = errors?.first().copied()?;
-        Some(input_error(self.lang.strings(), first).to_owned())
+        Some(input_error(Strings::of(self.lang), first).to_owned())
     }
 }
 

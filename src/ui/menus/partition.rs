@@ -4,6 +4,7 @@ use super::panel::Panel;
 use super::words;
 use crate::i18n::{Lang, fill};
 use crate::sim::{Input, NodeId};
+use crate::strings::Strings;
 use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -111,7 +112,7 @@ fn node_row(
     chosen: Option<usize>,
     set: &Callback<Option<usize>>,
 ) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let choices = (0..GROUPS_MAX).map(Some).chain([None]).map(|group| {
         let label = match group {
             Some(group) => fill(strings.more().partition_group, &[LETTERS[group]]),

@@ -6,6 +6,7 @@ use super::words;
 use crate::i18n::{Lang, fill};
 use crate::session::Role;
 use crate::sim::{Input, Micros, NodeFault, NodeId, Schedule, Target};
+use crate::strings::Strings;
 use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -82,7 +83,7 @@ pub fn ScheduleDialog(props: &ScheduleProps) -> Html {
                 <NumberField field={times} label={strings.more().schedule_times} unit="" value={0_u64} min={0} max={10_000} />
                 <div class="fields__end">
                     <button type="submit" class="btn btn--primary">{ words::DO_SCHEDULE.get(lang) }</button>
-                    <button type="button" class="btn" onclick={stop}>{ strings.stop_schedules }</button>
+                    <button type="button" class="btn" onclick={stop}>{ strings.more().stop_schedules }</button>
                 </div>
             </form>
         </Panel>
@@ -91,7 +92,7 @@ pub fn ScheduleDialog(props: &ScheduleProps) -> Html {
 
 /// The faults that can be scheduled to repeat, for each role's holder and each server.
 fn choices(props: &ScheduleProps, lang: Lang) -> Vec<(Input, String)> {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let roles = props
         .roles
         .iter()

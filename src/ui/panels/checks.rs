@@ -1,16 +1,17 @@
 //! The Checks tab: each property with its light. A light is an icon, a word and a colour.
 
 use crate::checks::{Mark, Verdict};
-use crate::i18n::{Lang, Strings, fill};
+use crate::i18n::{Lang, fill};
 use crate::session::PropertyView;
-use crate::session::values;
+use crate::strings::Strings;
+use crate::strings::values;
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// Every property and its status, violated ones first.
 pub fn checks_panel(lang: Lang, properties: &[PropertyView], on: &Callback<Act>) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let is_violated = |property: &&PropertyView| matches!(property.verdict, Verdict::Violated(..));
     let (violated, others): (Vec<_>, Vec<_>) = properties.iter().partition(is_violated);
     let is_unclaimed =
@@ -32,9 +33,9 @@ pub fn checks_panel(lang: Lang, properties: &[PropertyView], on: &Callback<Act>)
 }
 
 fn check(lang: Lang, property: &PropertyView, on: &Callback<Act>) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let (class, sign, word) = light(strings, &property.verdict);
-    let (kind, kind_note) = values::property_kind(strings, property.kind);
+    let (kind, kind_note) = values::property_kind(strings.more(), property.kind);
     let seen = match &property.verdict {
         Verdict::Violated(mark, text) | Verdict::Witnessed(mark, text) => {
             Some((mark, text.get(lang).to_owned()))

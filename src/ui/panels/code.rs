@@ -1,7 +1,8 @@
 //! The Code tab: the source of the protocol as it was compiled, the handler of the last step lit.
 
-use crate::i18n::{Strings, fill};
+use crate::i18n::fill;
 use crate::session::HandlerView;
+use crate::strings::Strings;
 use crate::ui::settings::use_prefs;
 use crate::ui::texts;
 use wasm_bindgen::JsCast;

@@ -2,10 +2,11 @@
 //! consistent and which messages cross it.
 
 use super::field::Field;
-use crate::i18n::{DiagramStrings, Lang, fill};
+use crate::i18n::{Lang, fill};
 use crate::session::EventRow;
 use crate::session::{Crossing, Cut, CutMove, SpaceTime, SpaceTimeArrow};
 use crate::sim::{Micros, NodeId, RecordId};
+use crate::strings::{DiagramStrings, Strings};
 use crate::ui::act::{Act, EventQuery};
 use crate::ui::stage::px;
 use std::cell::RefCell;
@@ -43,7 +44,7 @@ pub struct CutView<'a> {
 
 impl CutView<'_> {
     fn strings(&self) -> &'static DiagramStrings {
-        self.lang.diagrams()
+        DiagramStrings::of(self.lang)
     }
 
     fn nodes(&self) -> impl Iterator<Item = (NodeId, &String)> {
@@ -235,7 +236,7 @@ impl CutView<'_> {
                 </tr>
             }
         };
-        let page = self.lang.strings();
+        let page = Strings::of(self.lang);
         html! {
             <>
                 { self.messages(on) }
@@ -245,7 +246,7 @@ impl CutView<'_> {
                         <thead><tr>
                             <th scope="col">{ page.more().filter_node }</th>
                             <th scope="col">{ strings.cut_column_event }</th>
-                            <th scope="col">{ page.column_time }</th>
+                            <th scope="col">{ page.more().column_time }</th>
                         </tr></thead>
                         <tbody>{ for self.nodes().map(row) }</tbody>
                     </table>

@@ -1,10 +1,11 @@
 //! The Events tab: the trace as a table, which is also the stage's text alternative.
 
 use super::why::event_class;
-use crate::i18n::{Strings, fill};
-use crate::session::values;
+use crate::i18n::fill;
 use crate::session::{EventKind, EventRow};
 use crate::sim::{NodeId, RecordId};
+use crate::strings::Strings;
+use crate::strings::values;
 use crate::ui::act::{Act, EventQuery};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::settings::use_prefs;
@@ -114,7 +115,7 @@ fn filters(strings: &Strings, props: &Props, filter: Filter, set: &Callback<Filt
                 <option selected={filter.kind.is_none()}>{ strings.more().all_kinds }</option>
                 { for KINDS.into_iter().map(|kind| html! {
                     <option selected={filter.kind == Some(kind)}>
-                        { values::event_kind(strings, kind) }
+                        { values::event_kind(strings.more(), kind) }
                     </option>
                 }) }
             </select>
@@ -136,7 +137,7 @@ fn table(strings: &Strings, props: &Props, rows: &[EventRow]) -> Html {
             <caption class="unseen">{ strings.more().events_caption }</caption>
             <thead>
                 <tr>
-                    <th scope="col">{ strings.column_time }</th>
+                    <th scope="col">{ strings.more().column_time }</th>
                     <th scope="col">{ strings.more().column_what }</th>
                     <th scope="col"><span class="unseen">{ strings.why }</span></th>
                 </tr>
@@ -153,7 +154,7 @@ fn one_row(strings: &Strings, props: &Props, row: &EventRow) -> Html {
     html! {
         <tr key={id.0} class={classes!(event_class(row), lit.then_some("event--lit"))}>
             <td>
-                <button type="button" class="btn btn--link" title={fill(strings.go_there, &[&at])}
+                <button type="button" class="btn btn--link" title={fill(strings.more().go_there, &[&at])}
                     onclick={props.on.reform(move |_| Act::Seek(step))}>{ at }</button>
             </td>
             <td>{ &row.words }</td>

@@ -3,6 +3,7 @@
 use crate::i18n::{Lang, fill};
 use crate::session::EventRow;
 use crate::sim::{Micros, RecordId};
+use crate::strings::DiagramStrings;
 use crate::ui::act::EventQuery;
 use crate::ui::icons::{Sign, icon};
 use gloo_timers::callback::Timeout;
@@ -82,7 +83,7 @@ impl Component for Finder {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let strings = ctx.props().lang.diagrams();
+        let strings = DiagramStrings::of(ctx.props().lang);
         let typed = ctx.link().callback(|event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>();
             Msg::Words(field.map_or_else(String::new, |field| field.value()))
@@ -173,7 +174,7 @@ impl Finder {
 
     /// A summary of the search results.
     fn told(&self, lang: Lang) -> String {
-        let strings = lang.diagrams();
+        let strings = DiagramStrings::of(lang);
         if self.words.is_empty() {
             return String::new();
         }

@@ -5,9 +5,10 @@ use super::inspector::Telling;
 use super::seen;
 use super::spacetime::{Msg, SpaceTimePanel};
 use crate::i18n::Lang;
-use crate::session::values::event_kind;
 use crate::session::{Cut, Sort};
 use crate::sim::NodeId;
+use crate::strings::values::event_kind;
+use crate::strings::{DiagramStrings, MoreStrings, Strings};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::named::legend;
 use crate::ui::picture::{self, Picture};
@@ -33,7 +34,7 @@ impl SpaceTimePanel {
         begin: Cut,
     ) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
-        let strings = lang.diagrams();
+        let strings = DiagramStrings::of(lang);
         let button = |name: &'static str, sign, make: fn() -> Msg| {
             html! {
                 <button type="button" class="btn btn--icon" aria-label={name} title={name}
@@ -45,8 +46,8 @@ impl SpaceTimePanel {
         html! {
             <>
                 <div class="space-time__tools">
-                    { button(lang.strings().zoom_in, Sign::Plus, || Msg::Zoom { wider: false }) }
-                    { button(lang.strings().zoom_out, Sign::Minus, || Msg::Zoom { wider: true }) }
+                    { button(Strings::of(lang).zoom_in, Sign::Plus, || Msg::Zoom { wider: false }) }
+                    { button(Strings::of(lang).zoom_out, Sign::Minus, || Msg::Zoom { wider: true }) }
                     { button(strings.earlier, Sign::Backward, || Msg::Pan(-500)) }
                     { button(strings.later, Sign::Onward, || Msg::Pan(500)) }
                     <button type="button" class="btn" onclick={link.callback(|_: MouseEvent| Msg::Present)}>
@@ -75,7 +76,7 @@ impl SpaceTimePanel {
     }
 
     fn by_node(&self, ctx: &Context<Self>, lang: Lang, names: &[String]) -> Html {
-        let more = lang.strings().more();
+        let more = MoreStrings::of(lang);
         let choose = ctx.link().callback(|event: Event| {
             let node = chosen(&event).and_then(|index| u16::try_from(index).ok());
             Msg::Node(node.map(NodeId))
@@ -92,7 +93,7 @@ impl SpaceTimePanel {
 
     /// The choice of another branch, where there is one.
     fn branches(&self, ctx: &Context<Self>, lang: Lang) -> Html {
-        let (branches, strings) = (&ctx.props().branches, lang.diagrams());
+        let (branches, strings) = (&ctx.props().branches, DiagramStrings::of(lang));
         if branches.len() < 2 {
             return Html::default();
         }
@@ -131,7 +132,7 @@ impl SpaceTimePanel {
                 Sort::Message(letters) => html! {
                     <><b>{ letters }</b>{ " " }{ name(letters).unwrap_or_default() }</>
                 },
-                Sort::Event(kind) => event_kind(lang.strings(), kind).into(),
+                Sort::Event(kind) => event_kind(MoreStrings::of(lang), kind).into(),
             };
             let is_shown = !self.sieve.hidden.contains(&sort);
             html! {
@@ -144,7 +145,7 @@ impl SpaceTimePanel {
             return Html::default();
         }
         html! {
-            <div class="space-time__sorts" role="group" aria-label={lang.diagrams().sorts}>
+            <div class="space-time__sorts" role="group" aria-label={DiagramStrings::of(lang).sorts}>
                 { for sorts.iter().map(button) }
             </div>
         }

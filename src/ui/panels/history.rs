@@ -4,6 +4,7 @@
 use crate::i18n::{Lang, fill};
 use crate::session::{FaultSpan, Operation, Outcome};
 use crate::sim::Micros;
+use crate::strings::{DiagramStrings, Strings};
 use crate::ui::act::Act;
 use crate::ui::stage::px;
 use yew::prelude::*;
@@ -57,10 +58,10 @@ pub fn history(
     let height = view.height + FOOT;
     html! {
         <section class="history">
-            <h2>{ lang.diagrams().history_title }</h2>
-            <p class="quiet">{ lang.diagrams().history_note }</p>
+            <h2>{ DiagramStrings::of(lang).history_title }</h2>
+            <p class="quiet">{ DiagramStrings::of(lang).history_note }</p>
             <svg class="history__svg" viewBox={format!("0 0 {} {}", px(WIDTH), px(height))} role="img"
-                aria-label={lang.diagrams().history_name}>
+                aria-label={DiagramStrings::of(lang).history_name}>
                 { for faults.iter().filter_map(|fault| view.fault(fault)) }
                 { for lanes }
                 <text x={px(LEFT)} y={px(height - 3.0)}>{ view.from.to_string() }</text>
@@ -69,7 +70,7 @@ pub fn history(
                 </text>
             </svg>
             <details>
-                <summary>{ fill(lang.diagrams().history_table, &[&operations.len().to_string()]) }</summary>
+                <summary>{ fill(DiagramStrings::of(lang).history_table, &[&operations.len().to_string()]) }</summary>
                 { table(lang, operations, on) }
             </details>
         </section>
@@ -125,19 +126,19 @@ impl View<'_> {
 }
 
 fn table(lang: Lang, operations: &[Operation], on: &Callback<Act>) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let row = |operation: &Operation| {
         let (step, at) = (operation.invoked.step + 1, operation.invoked.at.to_string());
         let id = operation.ended.unwrap_or(operation.invoked).record;
         let outcome = match &operation.outcome {
             Outcome::Answered(words) => words,
-            Outcome::Unknown => lang.diagrams().outcome_unknown,
-            Outcome::Pending => lang.diagrams().outcome_pending,
+            Outcome::Unknown => DiagramStrings::of(lang).outcome_unknown,
+            Outcome::Pending => DiagramStrings::of(lang).outcome_pending,
         };
         html! {
             <tr key={operation.invoked.record.0}>
                 <td>
-                    <button type="button" class="btn btn--link" title={fill(strings.go_there, &[&at])}
+                    <button type="button" class="btn btn--link" title={fill(strings.more().go_there, &[&at])}
                         onclick={on.reform(move |_| Act::Seek(step))}>{ &at }</button>
                 </td>
                 <td>{ &operation.name }</td>
@@ -153,13 +154,13 @@ fn table(lang: Lang, operations: &[Operation], on: &Callback<Act>) -> Html {
         }
     };
     let heads = [
-        strings.column_time,
-        strings.kind_client,
-        lang.diagrams().column_request,
-        lang.diagrams().column_outcome,
+        strings.more().column_time,
+        strings.more().kind_client,
+        DiagramStrings::of(lang).column_request,
+        DiagramStrings::of(lang).column_outcome,
     ];
     html! {
-        <div class="scroll" tabindex="0" role="group" aria-label={lang.diagrams().history_title}>
+        <div class="scroll" tabindex="0" role="group" aria-label={DiagramStrings::of(lang).history_title}>
             <table class="events__table">
                 <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                 <tbody>{ for operations.iter().rev().map(row) }</tbody>

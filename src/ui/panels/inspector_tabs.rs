@@ -8,6 +8,7 @@ use super::inspector::Props;
 use super::spacetime::SpaceTimePanel;
 use super::waterfall::WaterfallPanel;
 use crate::i18n::Lang;
+use crate::strings::MoreStrings;
 use crate::ui::act::Act;
 use crate::ui::lab::{Lab, Panel};
 use yew::prelude::*;
@@ -63,7 +64,7 @@ fn search(lang: Lang, props: &Props, searching: &UseStateHandle<bool>) -> Html {
     };
     html! {
         <p><button type="button" class="btn" onclick={open} data-role="search-open">
-            { lang.strings().search_open }
+            { MoreStrings::of(lang).search_open }
         </button></p>
     }
 }

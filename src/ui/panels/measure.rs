@@ -6,11 +6,12 @@
 use super::plot::{figure, key, numbers};
 use super::prose::{Prose, prose_text};
 use super::setup::{Field, field};
-use crate::i18n::{LabStrings, Lang, fill};
+use crate::i18n::{Lang, fill};
 use crate::lessons::Entry;
 use crate::session::Params;
 use crate::session::experiment::Experiment;
 use crate::session::measurement::Measurement;
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::lab::background::{Background, Said, Task, Trials};
 use crate::ui::play::Frames;
@@ -232,7 +233,7 @@ impl Component for MeasurePanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let labs = ctx.props().bench.0.borrow();
         let (lab, lang) = (&labs.labs[labs.chosen], ctx.props().lang);
-        let strings = lang.lab();
+        let strings = LabStrings::of(lang);
         let experiment = lab.run.experiment();
         let said = ctx
             .props()
@@ -372,7 +373,7 @@ fn choice(ctx: &Context<MeasurePanel>, chosen: usize, lang: Lang) -> Html {
     });
     html! {
         <label class="measure__choice">
-            <span class="unseen">{ lang.lab().measure_choice }</span>
+            <span class="unseen">{ LabStrings::of(lang).measure_choice }</span>
             <select onchange={choose} data-key="experiment">
                 { for options.map(|index| html! {
                     <option key={index} selected={index == chosen}>{ title(&experiments[index]) }</option>
@@ -415,7 +416,7 @@ fn controls(ctx: &Context<MeasurePanel>, lab: &Lab, strings: &LabStrings) -> Htm
 
 /// The experiment's own parameters, and those common to all experiments.
 fn settings(ctx: &Context<MeasurePanel>, lab: &Lab, lang: Lang) -> Html {
-    let (strings, common) = (lang.lab(), lang.strings());
+    let (strings, common) = (LabStrings::of(lang), Strings::of(lang));
     let specs = lab.run.experiment().params;
     let own = specs.iter().map(|spec| {
         let parameter = Field {
@@ -460,7 +461,7 @@ fn settings(ctx: &Context<MeasurePanel>, lab: &Lab, lang: Lang) -> Html {
             <div class="setup" key={lab.run.experiment().id}>
                 { for own }
                 { number(TRIALS, strings.measure_trials, lab.run.trials().to_string(), trials, bad_trials) }
-                { number(SEED_KEY, common.seed, lab.run.seed().to_string(), seed, bad_seed) }
+                { number(SEED_KEY, common.more().seed, lab.run.seed().to_string(), seed, bad_seed) }
             </div>
         </details>
     }

@@ -2,7 +2,7 @@
 
 use super::prose::{Prose, prose_text};
 use super::question::question;
-use crate::i18n::Strings;
+use crate::strings::Strings;
 use crate::ui::course::Part;
 use crate::ui::map::{page_link, page_links};
 use crate::ui::route::{LessonRoute, Page};
@@ -73,7 +73,7 @@ pub fn more_panel(
                 </details>
             }
             { part("sources") }
-            <button type="button" class="btn" onclick={|_| print()}>{ strings.print }</button>
+            <button type="button" class="btn" onclick={|_| print()}>{ strings.more().print }</button>
             { pages(strings, course) }
         </div>
     }

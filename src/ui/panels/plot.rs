@@ -2,10 +2,11 @@
 
 mod ends;
 
-use crate::i18n::{LabStrings, Lang, Text, fill};
+use crate::i18n::{Lang, Text, fill};
 use crate::scene::{Point, Scale, Shape, Tint, decimal, tick_words};
 use crate::session::experiment::{Axis, Sample, Series, Summary, Theory};
 use crate::session::measurement::Measurement;
+use crate::strings::LabStrings;
 use crate::ui::stage::shapes::{outline, px};
 use ends::{End, labelled};
 use yew::prelude::*;
@@ -122,7 +123,7 @@ pub fn figure(run: &Measurement, lang: Lang) -> Html {
     let x = Scale::new(experiment.x.log, run.xs().iter().copied(), ACROSS);
     let y = upright(run, &samples);
     let name = fill(
-        lang.lab().plot_name,
+        LabStrings::of(lang).plot_name,
         &[
             experiment.title.get(lang),
             &axis_words(&experiment.y, lang),
@@ -185,7 +186,7 @@ fn line_ends(
     });
     let mistakes = theories.iter().filter(|theory| theory.about.is_none());
     let mistakes = mistakes.filter_map(|theory| {
-        let (kind, space) = (lang.lab().plot_mistake, lang.pick(" ", ""));
+        let (kind, space) = (LabStrings::of(lang).plot_mistake, lang.pick(" ", ""));
         Some(End {
             at: end_of(theory)?,
             words: format!("{kind}{space}{}", theory.label.get(lang)),
@@ -294,7 +295,7 @@ fn point(index: usize, series: &Series, (at, sample): (f64, &Sample), y: &Scale)
 
 /// The legend for the marks and lines.
 fn legend(run: &Measurement, lang: Lang) -> Html {
-    let (experiment, strings) = (run.experiment(), lang.lab());
+    let (experiment, strings) = (run.experiment(), LabStrings::of(lang));
     let series = inked_series(run);
     let marks = series.iter().enumerate().map(|(index, series)| {
         html! {
@@ -321,7 +322,7 @@ fn legend(run: &Measurement, lang: Lang) -> Html {
 
 /// What the points, lines and bars of every plot are.
 pub fn key(run: &Measurement, lang: Lang) -> Html {
-    let (experiment, strings) = (run.experiment(), lang.lab());
+    let (experiment, strings) = (run.experiment(), LabStrings::of(lang));
     let has_theory = experiment.theory.iter().any(|it| it.about.is_some());
     let spread = fill(
         strings.plot_spread,
@@ -339,7 +340,7 @@ fn spread_words(strings: &LabStrings, summary: Summary) -> &'static str {
 
 /// The numbers of the plot, as a table.
 pub fn numbers(run: &Measurement, lang: Lang) -> Html {
-    let (experiment, strings) = (run.experiment(), lang.lab());
+    let (experiment, strings) = (run.experiment(), LabStrings::of(lang));
     let value = match experiment.summary {
         Summary::Mean => strings.plot_mean,
         Summary::RootMeanSquare => strings.plot_rms,

@@ -4,6 +4,7 @@
 use super::prose::{Prose, halves, prose_text};
 use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
 use yew::prelude::*;
@@ -15,7 +16,7 @@ pub fn prediction_card(
     prose: Prose,
     on: &Callback<Act>,
 ) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let id = format!("predict.{}", prediction.id);
     let (title, html) = prose.get(&id).unwrap_or_default();
     let (question, explanation) = halves(html);
@@ -59,7 +60,7 @@ fn outcome(
     (explanation, replies): (&'static str, &'static str),
     on: &Callback<Act>,
 ) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let go_on = on.reform(|_: MouseEvent| Act::PassQuestion);
     let Some(answer) = prediction.answer else {
         return html! {

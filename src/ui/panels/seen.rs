@@ -7,6 +7,7 @@ use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::{BranchInfo, Sort, SpaceTime};
 use crate::sim::Micros;
+use crate::strings::{DiagramStrings, MoreStrings, Strings};
 use crate::ui::branches;
 use crate::ui::stage::px;
 use std::cell::RefCell;
@@ -82,7 +83,7 @@ pub fn now(lang: Lang, fields: &[Field], now: Micros) -> Html {
     if now < first.axis.from || now > first.axis.until {
         return Html::default();
     }
-    let words = format!("{} {now}", lang.strings().now);
+    let words = format!("{} {now}", Strings::of(lang).now);
     let (along, room) = (first.along(now), width(&words, LETTERS));
     let (x, y) = match first.across {
         true => (
@@ -101,7 +102,7 @@ pub fn now(lang: Lang, fields: &[Field], now: Micros) -> Html {
 
 /// The name of a branch.
 pub fn branch_name(lang: Lang, all: &[BranchInfo], id: usize) -> String {
-    branches::branch_name(lang.strings(), all.get(id))
+    branches::branch_name(Strings::of(lang), all.get(id))
 }
 
 /// The names of branches, each above its field, and the moment where they part.
@@ -121,7 +122,7 @@ pub fn parted(lang: Lang, fields: &[Field], names: &[String], at: Micros) -> Htm
             if is_shown {
                 { for fields.iter().map(|field| html! { <path d={field.line(at)} /> }) }
                 <text x={px(f64::max(first.along(at) + 4.0, room + 12.0))} y={px(first.lanes.0 - 7.0)}>
-                    { fill(lang.diagrams().parted, &[&at.to_string()]) }
+                    { fill(DiagramStrings::of(lang).parted, &[&at.to_string()]) }
                 </text>
             }
         </g>
@@ -130,11 +131,11 @@ pub fn parted(lang: Lang, fields: &[Field], names: &[String], at: Micros) -> Htm
 
 /// The note below the diagram, which reports omissions, differences or an empty diagram.
 pub fn told(lang: Lang, shown: &[Shown]) -> Html {
-    let strings = lang.diagrams();
+    let strings = DiagramStrings::of(lang);
     let mut said: Vec<String> = Vec::new();
     let is_empty = |one: &Shown| one.diagram.arrows.is_empty() && one.diagram.points.is_empty();
     if shown.iter().all(is_empty) {
-        said.push(lang.strings().more().space_time_empty.to_owned());
+        said.push(MoreStrings::of(lang).space_time_empty.to_owned());
     }
     let left_out: usize = shown.iter().map(|one| one.left_out).sum();
     if left_out > 0 {

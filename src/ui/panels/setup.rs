@@ -3,6 +3,7 @@
 use super::variants::is_taken;
 use crate::i18n::{Lang, fill};
 use crate::session::{Choice, EDITION, Param, ParamKind, Params, VARIANT};
+use crate::strings::{MoreStrings, Strings};
 use crate::ui::act::Act;
 use crate::ui::chunks;
 use crate::ui::course::Part;
@@ -281,8 +282,8 @@ fn number(field: &Field<'_>, kind: &'static str, low: i64, high: i64, help: &str
 
 fn refusal(spec: &Param, lang: Lang) -> Html {
     let (words, low, high) = match &spec.kind {
-        ParamKind::Range(low, high, _) => (lang.strings().more().number_bad, low, high),
-        ParamKind::Span(low, high, _) => (lang.strings().more().span_bad, low, high),
+        ParamKind::Range(low, high, _) => (MoreStrings::of(lang).number_bad, low, high),
+        ParamKind::Span(low, high, _) => (MoreStrings::of(lang).span_bad, low, high),
         ParamKind::Choice(_) | ParamKind::Flag | ParamKind::Rule(_) => return Html::default(),
     };
     let words = fill(words, &[&low.to_string(), &high.to_string()]);
@@ -290,7 +291,7 @@ fn refusal(spec: &Param, lang: Lang) -> Html {
 }
 
 fn seed_field(draft: &Draft, set: &Callback<Draft>, lang: Lang, bad: Option<String>) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let change = {
         let draft = draft.clone();
         set.reform(move |event: InputEvent| Draft {
@@ -303,7 +304,7 @@ fn seed_field(draft: &Draft, set: &Callback<Draft>, lang: Lang, bad: Option<Stri
     html! {
         <div class="field">
             <label>
-                <span class="field__name">{ strings.seed }</span>
+                <span class="field__name">{ strings.more().seed }</span>
                 <input inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
                     aria-describedby="help-seed" aria-invalid={bad.is_some().then_some("true")}
                     oninput={change} data-key="seed" />

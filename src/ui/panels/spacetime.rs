@@ -11,6 +11,7 @@ use crate::i18n::Lang;
 use crate::scene::{Axis, Scope};
 use crate::session::{BranchInfo, Crossing, Cut, EventRow, News, Sieve, Sort, SpaceTime};
 use crate::sim::{Micros, NodeId, RecordId};
+use crate::strings::{DiagramStrings, MoreStrings};
 use crate::ui::act::{Act, EventQuery, Window};
 use crate::ui::settings::{Prefs, Settings};
 use crate::ui::stage::px;
@@ -236,7 +237,7 @@ impl Component for SpaceTimePanel {
             <div class="space-time">
                 { self.tools(ctx, lang, names, Cut::level(names.len(), middle)) }
                 if self.cut.is_some() && !is_judged {
-                    <p class="cut-verdict" role="status">{ lang.diagrams().cut_crowded }</p>
+                    <p class="cut-verdict" role="status">{ DiagramStrings::of(lang).cut_crowded }</p>
                 }
                 { cut_view.as_ref().map(CutView::verdict).unwrap_or_default() }
                 { self.pane(ctx, (lang, height), &fields, &shown, &crossing, cut_view.as_ref()) }
@@ -378,13 +379,13 @@ impl SpaceTimePanel {
                 on: (place == 0).then_some(&props.on),
             })
             .collect();
-        let name = lang.strings().more().space_time_name;
+        let name = MoreStrings::of(lang).space_time_name;
         // The handles of a cut would be hidden within an image.
         let role = if cut.is_some() { "group" } else { "img" };
         let class = classes!("space-time__pane", across.then_some(handling::ACROSS));
         let size = format!("0 0 {} {}", px(self.width), px(height));
         html! {
-            <div ref={self.pane.clone()} {class} tabindex="0" role="group" aria-label={lang.diagrams().pane}
+            <div ref={self.pane.clone()} {class} tabindex="0" role="group" aria-label={DiagramStrings::of(lang).pane}
                 onkeydown={link.batch_callback(|event: KeyboardEvent| handling::key(&event))}
                 onpointerdown={handling::down(&self.grab, across, from)}
                 onpointermove={handling::drag(link, &self.grab, &self.pane, across)}

@@ -1,8 +1,8 @@
 //! The State tab: the variables of each node, side by side.
 
-use crate::i18n::Strings;
 use crate::session::NodeView;
 use crate::sim::NodeId;
+use crate::strings::{DiagramStrings, Strings};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::settings::use_prefs;
 use std::rc::Rc;
@@ -88,7 +88,7 @@ pub fn StatePanel(props: &Props) -> Html {
             <p class="quiet state__legend">
                 <span>{ icon(Sign::Disk) }{ strings.more().on_disk_note }</span>
                 <span><mark>{ strings.more().just_changed }</mark></span>
-                <span>{ prefs.lang().diagrams().state_whole }</span>
+                <span>{ DiagramStrings::of(prefs.lang()).state_whole }</span>
             </p>
         </div>
     }

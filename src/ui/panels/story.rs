@@ -4,9 +4,10 @@ use super::predict::prediction_card;
 use super::prose::{Prose, prose_text, reading_ms};
 use super::question::question;
 use super::story_column::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
-use crate::i18n::{Lang, Strings, Text, fill};
+use crate::i18n::{Lang, Text, fill};
 use crate::lessons;
 use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::route::LessonRoute;
@@ -107,7 +108,7 @@ pub struct After {
 #[component]
 pub fn StoryPanel(props: &Props) -> Html {
     let lang = use_prefs().lang();
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let reached = props.story.iter().rposition(|step| step.reached.is_some());
     let latest = use_card(props, reached.map_or(0, |card| card + 1)).saturating_sub(1);
     let is_opening =
@@ -299,7 +300,7 @@ const TASKS_OFFERED: usize = 2;
 
 /// The end of a story: the claims that the reader can now defend, and where to go next.
 fn end(lang: Lang, props: &Props, last: &StoryView) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
         return Html::default();
     };
@@ -350,7 +351,7 @@ fn end(lang: Lang, props: &Props, last: &StoryView) -> Html {
 
 /// The way to the lesson that comes next; from the last one, to the map; in a teacher's course, back to that.
 fn next_lesson(lang: Lang, lesson: &str) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let mut abouts = lessons::abouts()
         .iter()
         .skip_while(|about| about.id != lesson);
@@ -367,7 +368,7 @@ fn next_lesson(lang: Lang, lesson: &str) -> Html {
 
 /// The two buttons that turn the story. They are always in the same place.
 fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let (name, sign, act) = match (props.way, props.showing) {
         (_, Showing::Without(_)) => (RETURN.get(lang), Sign::Onward, Act::Continue),
         (Way::Driven(_), _) => (strings.pause, Sign::Pause, Act::Pause),

@@ -8,12 +8,13 @@ use super::tabs::{Tab, Tabs};
 use super::tasks::keep_solved;
 use super::tracks::{next_track, track_tasks};
 use super::variants::{choices, is_taken};
-use crate::i18n::{Lang, Strings, Text, fill};
-use crate::session::{Params, PredictionView, StoryView, TaskView, asked_rule};
+use crate::i18n::{Lang, Text, fill};
+use crate::session::{Params, PredictionView, StoryView, TaskView};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks::{self, Chunk, use_chunks};
 use crate::ui::course::Part;
-use crate::ui::settings::{Prefs, use_prefs};
+use crate::ui::settings::use_prefs;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -41,7 +42,6 @@ const READING_TAB: &str = "more";
 
 static EXPERIMENTS: Text = Text::new("Experiments", "实验");
 static READING: Text = Text::new("Reading", "阅读");
-static SOLVE: Text = Text::new("Solve", "解题");
 
 /// The properties of [`StoryColumn`].
 #[derive(Clone, Properties, PartialEq)]
@@ -116,9 +116,7 @@ pub fn StoryColumn(props: &Props) -> Html {
     let coming = use_chunks(if place == 0 { &[] } else { &[Chunk::Panels] });
     let content = match (place, chunks::panels()) {
         (0, _) => story(props),
-        (_, Some(panels)) => {
-            html! { <>{ sections(&prefs, props) }{ (panels.story)(&prefs, props, props.tab) }</> }
-        }
+        (_, Some(panels)) => (panels.story)(&prefs, props, props.tab),
         (_, None) => coming.unwrap_or_default(),
     };
     html! {
@@ -143,36 +141,11 @@ fn is_in_story(props: &Props) -> bool {
 /// The four parts of a lesson, each by the name of its first tab.
 pub fn parts(lang: Lang) -> [Tab; 4] {
     [
-        Tab::new(STORY_TAB, lang.strings().part_story),
-        Tab::new(TASKS_TAB, lang.strings().part_tasks),
+        Tab::new(STORY_TAB, Strings::of(lang).part_story),
+        Tab::new(TASKS_TAB, Strings::of(lang).part_tasks),
         Tab::new(VARIANTS_TAB, EXPERIMENTS.get(lang)),
         Tab::new(READING_TAB, READING.get(lang)),
     ]
-}
-
-/// The sections of a part, where it has several.
-fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
-    let strings = prefs.strings();
-    let has_rule = props.tasks.iter().any(|task| asked_rule(task.id).is_some());
-    let sections = match props.tab {
-        TASKS_TAB | BUILD_TAB if has_rule => vec![
-            (TASKS_TAB, SOLVE.get(prefs.lang())),
-            (BUILD_TAB, strings.part_build),
-        ],
-        VARIANTS_TAB | SETUP_TAB => vec![
-            (VARIANTS_TAB, strings.part_variants),
-            (MEASURE_TAB, strings.more().tab_measure),
-            (SETUP_TAB, strings.part_setup),
-        ],
-        _ => return None,
-    };
-    let button = |(tab, name): (&'static str, &'static str)| {
-        html! {
-            <button type="button" class="btn" data-section={tab} aria-pressed={(tab == props.tab).to_string()}
-                onclick={props.on_tab.reform(move |_: MouseEvent| tab)}>{ name }</button>
-        }
-    };
-    Some(html! { <p class="sections">{ for sections.into_iter().map(button) }</p> })
 }
 
 /// Shows which course the lesson was opened from.

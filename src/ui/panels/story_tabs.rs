@@ -2,7 +2,7 @@
 
 use super::more::more_panel;
 use super::setup::SetupPanel;
-use super::story_column::{BUILD_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB};
+use super::story_column::{BUILD_TAB, MEASURE_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB};
 use super::tasks::TasksPanel;
 use super::tracks::track_tasks;
 use super::variants::{self, variants_panel};
@@ -15,6 +15,35 @@ use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.
 pub(super) fn story_tab(prefs: &Prefs, props: &Props, selected: &str) -> Html {
+    html! { <>{ sections(prefs, props) }{ content(prefs, props, selected) }</> }
+}
+
+/// The sections of a part, where it has several.
+fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
+    let strings = prefs.strings().more();
+    let has_rule = props.tasks.iter().any(|task| asked_rule(task.id).is_some());
+    let sections = match props.tab {
+        TASKS_TAB | BUILD_TAB if has_rule => vec![
+            (TASKS_TAB, strings.part_solve),
+            (BUILD_TAB, strings.part_build),
+        ],
+        VARIANTS_TAB | SETUP_TAB => vec![
+            (VARIANTS_TAB, strings.part_variants),
+            (MEASURE_TAB, strings.tab_measure),
+            (SETUP_TAB, strings.part_setup),
+        ],
+        _ => return None,
+    };
+    let button = |(tab, name): (&'static str, &'static str)| {
+        html! {
+            <button type="button" class="btn" data-section={tab} aria-pressed={(tab == props.tab).to_string()}
+                onclick={props.on_tab.reform(move |_: MouseEvent| tab)}>{ name }</button>
+        }
+    };
+    Some(html! { <p class="sections">{ for sections.into_iter().map(button) }</p> })
+}
+
+fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     let (prose, specs, seed, on) = (props.prose, props.specs, props.seed, props.on.clone());
     let (params, course) = (props.params.clone(), props.course.clone());
     match selected {

@@ -3,9 +3,10 @@
 use super::prose::prose_text;
 use super::story_column::Props;
 use crate::homework::{Solved, known, read_kept, write_kept};
-use crate::i18n::{Lang, Strings, Text, fill};
+use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, TaskView, asked_rule};
 use crate::sim::ENGINE_VERSION;
+use crate::strings::{StorageStrings, Strings};
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::lesson_page::come_to;
@@ -120,9 +121,9 @@ pub fn keep_solved(
 }
 
 /// Says that the browser may delete solved tasks, and how to keep them.
-pub(in crate::ui) fn may_go(strings: &Strings) -> Html {
+pub(in crate::ui) fn may_go(lang: Lang) -> Html {
     let is_here = crate::ui::place::packed_course().is_none();
-    html! { if is_here { <p class="quiet" data-role="may-go">{ strings.more().tasks_may_go }</p> } }
+    html! { if is_here { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
 }
 
 fn is_readable(link: &str) -> bool {
@@ -135,7 +136,7 @@ fn is_readable(link: &str) -> bool {
 #[component]
 pub fn TasksPanel(props: &Props) -> Html {
     let lang = use_prefs().lang();
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     use_other_tabs();
     use_coming_to(props);
     let before = store::get(&key(props.lesson)).unwrap_or_default();
@@ -166,7 +167,7 @@ pub fn TasksPanel(props: &Props) -> Html {
                     <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.new_seed }</button>
                 </p>
             }
-            if solved > 0 { { may_go(strings) } }
+            if solved > 0 { { may_go(lang) } }
             <ol>
                 { for tasks.iter().map(|task| one_task(lang, props, task, is_solved(task), Some(task.id) == current)) }
             </ol>
@@ -188,7 +189,7 @@ fn assignments(lang: Lang, lesson: &str) -> Html {
 }
 
 fn one_task(lang: Lang, props: &Props, task: &TaskView, solved: bool, is_current: bool) -> Html {
-    let (strings, id) = (lang.strings(), task.id);
+    let (strings, id) = (Strings::of(lang), task.id);
     let (title, html) = props
         .prose
         .get(&format!("task.{}", task.id))

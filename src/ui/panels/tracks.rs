@@ -4,6 +4,7 @@ use super::story_column::Props;
 use crate::i18n::{Lang, Text};
 use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ pub fn tracks_row(lang: Lang, run: &dyn Session, on: &Callback<Act>) -> Html {
         return Html::default();
     };
     html! {
-        <div class="tracks" role="group" aria-label={lang.strings().tracks}>
+        <div class="tracks" role="group" aria-label={Strings::of(lang).tracks}>
             { choice(lang, run, core, on) }
             <p class="quiet">{ FURTHER.get(lang) }</p>
             { for further.iter().map(|track| choice(lang, run, track, on)) }

@@ -4,6 +4,7 @@ use super::prose::{Prose, prose_text};
 use super::setup::Specs;
 use crate::i18n::Lang;
 use crate::session::{Choice, ParamKind, Params, VARIANT};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks;
 use crate::ui::course::Part;
@@ -32,7 +33,7 @@ pub struct Props {
 
 /// The correct protocol and its broken variants; choosing one begins a new run.
 pub fn variants_panel(lang: Lang, props: &Props) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let Some(choices) = choices(props.specs) else {
         return Html::default();
     };
@@ -72,7 +73,7 @@ pub fn choices(specs: Specs) -> Option<&'static [Choice]> {
 }
 
 fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let running = props.params.get(props.specs.0, VARIANT) == choice.value;
     let changed = props.params.with(props.specs.0, VARIANT, choice.value);
     let run = changed.ok().filter(|_| !running).map(|params| {

@@ -2,9 +2,10 @@
 //! same as a table.
 
 use super::zoom::{self, zoom_buttons};
-use crate::i18n::{DiagramStrings, Lang, fill};
+use crate::i18n::{Lang, fill};
 use crate::scene::{Axis, Span, SpanId, SpanRow, span_rows};
 use crate::sim::Micros;
+use crate::strings::{DiagramStrings, Strings};
 use crate::ui::act::{Act, Window};
 use crate::ui::settings::use_prefs;
 use crate::ui::stage::px;
@@ -44,7 +45,7 @@ pub struct Props {
 #[component]
 pub fn WaterfallPanel(props: &Props) -> Html {
     let prefs = use_prefs();
-    let (lang, strings) = (prefs.lang(), prefs.lang().diagrams());
+    let (lang, strings) = (prefs.lang(), DiagramStrings::of(prefs.lang()));
     let zoom = use_state(|| zoom::WIDE);
     let at = use_state(|| None::<SpanId>);
     let axis = axis(props.now, zoom::span(*zoom));
@@ -72,7 +73,7 @@ pub fn WaterfallPanel(props: &Props) -> Html {
         <div class="waterfall">
             <p class="space-time__tools">
                 <span class="quiet">{ strings.waterfall_hint }</span>
-                { zoom_buttons(lang.strings(), &zoom) }
+                { zoom_buttons(Strings::of(lang), &zoom) }
             </p>
             if rows.is_empty() {
                 <p class="quiet empty">{ strings.waterfall_empty }</p>
@@ -219,7 +220,7 @@ impl View<'_> {
     }
 
     fn table(&self) -> Html {
-        let page = self.lang.strings();
+        let page = Strings::of(self.lang);
         let row = |row: &SpanRow| {
             let span = &self.spans[row.index];
             let (start, at) = (span.start, span.start.to_string());
@@ -230,7 +231,7 @@ impl View<'_> {
             html! {
                 <tr key={span.id.0}>
                     <td>
-                        <button type="button" class="btn btn--link" title={fill(page.go_there, &[&at])}
+                        <button type="button" class="btn btn--link" title={fill(page.more().go_there, &[&at])}
                             onclick={self.on.reform(move |_| Act::SeekTime(start))}>{ &at }</button>
                     </td>
                     <td ~style={indent}>{ format!("{} {}", span.name, span.words) }</td>
@@ -240,7 +241,7 @@ impl View<'_> {
             }
         };
         let heads = [
-            page.column_time,
+            page.more().column_time,
             self.strings.column_span,
             self.strings.column_took,
             self.strings.column_outcome,

@@ -1,7 +1,8 @@
 //! Why an event happened: its causes, in order.
 
-use crate::i18n::{Strings, fill};
+use crate::i18n::fill;
 use crate::session::EventRow;
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
 use yew::prelude::*;

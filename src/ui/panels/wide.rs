@@ -2,6 +2,7 @@
 //! width anyway, the style sheet hides the button.
 
 use crate::i18n::Lang;
+use crate::strings::DiagramStrings;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -26,7 +27,7 @@ pub fn use_wide(lang: Lang, asked: usize) -> (bool, Html) {
             move || drop(listener)
         });
     }
-    let strings = lang.diagrams();
+    let strings = DiagramStrings::of(lang);
     let (is_wide, setter) = (*wide, wide.setter());
     let words = if is_wide {
         strings.wide_off

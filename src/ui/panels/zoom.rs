@@ -1,7 +1,7 @@
 //! How much time a diagram spans, and the buttons that change it.
 
-use crate::i18n::Strings;
 use crate::sim::Micros;
+use crate::strings::Strings;
 use crate::ui::icons::{Sign, icon};
 use yew::prelude::*;
 

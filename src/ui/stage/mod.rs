@@ -18,6 +18,7 @@ pub use shapes::px;
 use crate::i18n::{Lang, fill};
 use crate::scene::{Glyph, Point, SceneLink, Way, crossed};
 use crate::sim::{Micros, NodeId};
+use crate::strings::Strings;
 use crate::ui::named::{Named, Part, legend};
 use crate::ui::panels::prose::Prose;
 use crate::ui::play::is_touch;
@@ -220,7 +221,7 @@ impl Component for Stage {
                 { parts::layer("notes", &board.notes) }
                 if board.scene.undrawn > 0 {
                     <text x="50%" y="99%" text-anchor="middle" font-size="14">
-                        { fill(lang.strings().undrawn, &[&board.scene.undrawn.to_string()]) }
+                        { fill(Strings::of(lang).undrawn, &[&board.scene.undrawn.to_string()]) }
                     </text>
                 }
                 if let Some((from, to)) = self.drawn {

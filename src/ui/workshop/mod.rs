@@ -17,7 +17,8 @@ use super::sheet::Sheet;
 use super::shell::Shell;
 use crate::i18n::{Lang, Text};
 use crate::session::LinkError;
-use crate::session::values::link_error;
+use crate::strings::Strings;
+use crate::strings::values::link_error;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use workshop::{Assignment, CodeLink};
@@ -62,9 +63,9 @@ fn Workshop(props: &Props) -> Html {
         other => {
             let words = match other {
                 Some(Err(error)) if *error != LinkError::TooLong => {
-                    link_error(lang.strings(), error)
+                    link_error(Strings::of(lang), error)
                 }
-                _ => lang.strings().link_longer.to_owned(),
+                _ => Strings::of(lang).link_longer.to_owned(),
             };
             name_page(None, lang);
             return html! { <Shell class="page">{ list::list(lang, &route, Some(words)) }</Shell> };
@@ -89,7 +90,7 @@ fn name_page(assignment: Option<&Assignment>, lang: Lang) {
     let own = assignment.map_or(String::new(), |it| {
         format!("{} · ", it.listed().title.get(lang))
     });
-    let title = format!("{own}{} · {}", TITLE.get(lang), lang.strings().site_name);
+    let title = format!("{own}{} · {}", TITLE.get(lang), Strings::of(lang).site_name);
     spawn_local(async move {
         super::later::next_task().await;
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {

@@ -5,6 +5,7 @@ use super::crew::Crew;
 use super::desk::{Desk, Msg, Status};
 use super::view::button;
 use crate::i18n::{Lang, Text, say};
+use crate::strings::Strings;
 use workshop::{LISTED, RUNS_DEFAULT, Report};
 use yew::prelude::*;
 
@@ -82,7 +83,7 @@ impl Desk {
                     <p>
                         { lang.pick("Check the connection. A site that was built without Python needs ", "请检查网络连接。如果网站构建时缺少 Python，请运行 ") }
                         <code>{ "cargo xtask workshop" }</code>{ lang.pick(". ", "。") }
-                        { button(ctx, "btn btn--link", "reload", lang.strings().try_again, || Msg::Load) }
+                        { button(ctx, "btn btn--link", "reload", Strings::of(lang).try_again, || Msg::Load) }
                     </p>
                 },
             ),

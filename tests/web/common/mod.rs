@@ -6,14 +6,14 @@ pub mod forms;
 pub mod selects;
 pub mod words;
 
-use netsplit::i18n::{Lang, Strings};
 use netsplit::scene::Point;
+use netsplit::strings::Strings;
 use std::sync::Once;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 /// The strings that the tests read.
-pub const EN: &Strings = Lang::En.strings();
+pub const EN: &Strings = Strings::EN;
 
 /// The size of every stage, in CSS pixels.
 pub const STAGE: Point = Point {

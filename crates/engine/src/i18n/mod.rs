@@ -1,45 +1,12 @@
 //! Languages: which there are, and text that exists in all of them.
 
-mod diagrams;
-mod history;
-mod home;
-mod lab;
-mod more;
-mod strings;
+mod released;
 
-pub use diagrams::DiagramStrings;
-pub use history::HistoryStrings;
-pub use home::HomeStrings;
-pub use lab::LabStrings;
-pub use more::MoreStrings;
-pub use strings::Strings;
+#[allow(deprecated)]
+pub use released::{DiagramStrings, HistoryStrings, HomeStrings, LabStrings, MoreStrings, Strings};
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-
-/// Declares a table of strings and its contents in each language.
-macro_rules! tables {
-    ($(#[$doc:meta])* $table:ident $($name:ident: $en:literal, $zh:literal;)*) => {
-        $(#[$doc])*
-        #[derive(Debug)]
-        pub struct $table {
-            $(#[doc = $en] pub $name: &'static str,)*
-        }
-
-        impl $table {
-            /// In English.
-            pub const EN: &'static Self = &Self { $($name: $en,)* };
-
-            /// In Simplified Chinese.
-            pub const ZH: &'static Self = &Self { $($name: $zh,)* };
-        }
-
-        /// Every string: its name, in English, in Simplified Chinese.
-        #[cfg(test)]
-        pub(super) static TABLE: &[(&str, &str, &str)] = &[$((stringify!($name), $en, $zh),)*];
-    };
-}
-use tables;
 
 /// A language of the page.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -78,46 +45,6 @@ impl Lang {
         match self {
             Self::En => en,
             Self::Zh => zh,
-        }
-    }
-
-    /// The strings of the page in this language.
-    pub const fn strings(self) -> &'static Strings {
-        match self {
-            Self::En => Strings::EN,
-            Self::Zh => Strings::ZH,
-        }
-    }
-
-    /// The strings of the home page in this language.
-    pub const fn home(self) -> &'static HomeStrings {
-        match self {
-            Self::En => HomeStrings::EN,
-            Self::Zh => HomeStrings::ZH,
-        }
-    }
-
-    /// The strings of the diagrams in this language.
-    pub const fn diagrams(self) -> &'static DiagramStrings {
-        match self {
-            Self::En => DiagramStrings::EN,
-            Self::Zh => DiagramStrings::ZH,
-        }
-    }
-
-    /// The strings of the history page in this language.
-    pub const fn history(self) -> &'static HistoryStrings {
-        match self {
-            Self::En => HistoryStrings::EN,
-            Self::Zh => HistoryStrings::ZH,
-        }
-    }
-
-    /// The strings of the lab in this language.
-    pub const fn lab(self) -> &'static LabStrings {
-        match self {
-            Self::En => LabStrings::EN,
-            Self::Zh => LabStrings::ZH,
         }
     }
 }
@@ -225,7 +152,7 @@ pub fn fill(template: &str, values: &[&str]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{diagrams, fill, history, home, lab, more, strings};
+    use super::fill;
 
     #[test]
     fn fills_places_and_leaves_the_rest() {
@@ -234,23 +161,5 @@ mod tests {
         check("共 {1} 步，第 {0} 步", &["3", "9"], "共 9 步，第 3 步");
         check("{9} {x} {", &["3"], "{9} {x} {");
         check("{0}", &["{0}"], "{0}");
-    }
-
-    #[test]
-    fn both_languages_have_words_and_the_same_places() {
-        let places = |text: &str| {
-            let mut found: Vec<_> = text
-                .match_indices('{')
-                .map(|(at, _)| text[at..at + 3].to_owned())
-                .collect();
-            found.sort();
-            found
-        };
-        let page = strings::TABLE.iter().chain(home::TABLE).chain(more::TABLE);
-        let page = page.chain(history::TABLE);
-        for (name, en, zh) in page.chain(lab::TABLE).chain(diagrams::TABLE) {
-            assert!(!en.is_empty() && !zh.is_empty(), "{name} is empty");
-            assert_eq!(places(en), places(zh), "{name} has other places in Chinese");
-        }
     }
 }

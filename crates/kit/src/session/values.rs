@@ -1,4 +1,5 @@
-//! Words for the plain values that sessions give, from the tables of strings.
+//! Words for the plain values that sessions give, from the released tables of strings.
+#![allow(deprecated)]
 
 use crate::session::api::limits::LinkError;
 use crate::session::api::views::EventKind;
@@ -8,6 +9,7 @@ use engine::i18n::{HomeStrings, Strings, fill};
 use engine::sim::{ENGINE_VERSION, InputError};
 
 /// The name and explanation of a stage in a fault's life cycle.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub const fn stage(strings: &HomeStrings, stage: Stage) -> (&'static str, &'static str) {
     match stage {
         Stage::Prevent => (strings.stage_prevent, strings.stage_prevent_note),
@@ -19,6 +21,7 @@ pub const fn stage(strings: &HomeStrings, stage: Stage) -> (&'static str, &'stat
 }
 
 /// The kind of an event.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub const fn event_kind(strings: &Strings, kind: EventKind) -> &'static str {
     match kind {
         EventKind::Fault => strings.kind_fault,
@@ -30,6 +33,7 @@ pub const fn event_kind(strings: &Strings, kind: EventKind) -> &'static str {
 }
 
 /// The kind of a mark on the timeline.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub const fn mark_kind(strings: &Strings, kind: MarkKind) -> &'static str {
     match kind {
         MarkKind::Fault => strings.mark_fault,
@@ -41,6 +45,7 @@ pub const fn mark_kind(strings: &Strings, kind: MarkKind) -> &'static str {
 }
 
 /// The name and explanation of a kind of property.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub const fn property_kind(strings: &Strings, kind: Kind) -> (&'static str, &'static str) {
     match kind {
         Kind::Always => (strings.kind_always, strings.always_note),
@@ -50,6 +55,7 @@ pub const fn property_kind(strings: &Strings, kind: Kind) -> (&'static str, &'st
 }
 
 /// Why an act was refused, and what to do about it.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub const fn input_error(strings: &Strings, error: InputError) -> &'static str {
     match error {
         InputError::NoSuchNode => strings.error_no_node,
@@ -74,6 +80,7 @@ pub const fn input_error(strings: &Strings, error: InputError) -> &'static str {
 }
 
 /// Why a link was not made or opened, and what to do about it.
+#[deprecated(note = "it reads a frozen copy: the page keeps its own strings")]
 pub fn link_error(strings: &Strings, error: &LinkError) -> String {
     match error {
         LinkError::TooLong => strings.link_too_long.to_owned(),

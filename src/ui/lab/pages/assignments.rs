@@ -5,6 +5,7 @@ use super::row::{Of, handing_in};
 use crate::homework::Solved;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
+use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::hand_in::Run;
 use crate::ui::panels::prose::Prose;
 use crate::ui::panels::tasks::light;
@@ -73,7 +74,7 @@ fn list(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: Lang) 
         let href = listed.hash() + within.as_deref().unwrap_or_default();
         html! {
             <li key={listed.id} class={classes!("task", solved.map(|_| "task--solved"))} data-assignment={listed.id}>
-                <h3><a {href}>{ &title }</a>{ light(lang.strings(), solved.is_some()) }</h3>
+                <h3><a {href}>{ &title }</a>{ light(Strings::of(lang), solved.is_some()) }</h3>
                 { solved.map(|solved| handing_in(&place, solved, &title)) }
             </li>
         }
@@ -104,7 +105,7 @@ pub fn fold(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: La
     let (count, all) = (solved.iter().filter(is_shown).count(), shown.len());
     let is_open =
         course.is_some_and(|it| it.course.lessons.is_empty()) || (1..all).contains(&count);
-    let words = lang.strings().more().tasks_count;
+    let words = MoreStrings::of(lang).tasks_count;
     let words = fill(words, &[&count.to_string(), &all.to_string()]);
     html! {
         if all > 0 {
@@ -132,7 +133,7 @@ pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Htm
                         onchange={set.reform(move |_: Event| toggled.clone())} />
                     <span>{ title }</span>
                 </label>
-                <a class="btn btn--quiet" href={listed.hash()} aria-label={format!("{open}{}{title}", lang.lab().colon)}>{ open }</a>
+                <a class="btn btn--quiet" href={listed.hash()} aria-label={format!("{open}{}{title}", LabStrings::of(lang).colon)}>{ open }</a>
             </div>
         }
     };

@@ -6,6 +6,7 @@ use super::words::{every_lesson, use_words};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons::Entry;
 use crate::session::{Breakage, Choice};
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::panels::prose::{Prose, prose_text};
 use crate::ui::route::{LessonRoute, Page};
@@ -48,7 +49,7 @@ pub struct Breaks {
 #[component]
 pub fn Broken(props: &Props) -> Html {
     let Props { lesson, lang, .. } = *props;
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let shown = match lesson {
         "" => every_lesson(),
         one => vec![one],
@@ -68,14 +69,14 @@ pub fn Broken(props: &Props) -> Html {
     };
     html! {
         <>
-            <h1>{ lang.strings().broken }</h1>
+            <h1>{ Strings::of(lang).broken }</h1>
             <p>{ lab.broken_intro }</p>
             if !lesson.is_empty() {
                 <p><a class="btn" href={format!("#/{}", Page::Broken.name())}>{ lab.broken_all }</a></p>
             }
             { words.notice() }
             if !is_there {
-                <p class="quiet" role="status">{ lang.strings().words_coming }</p>
+                <p class="quiet" role="status">{ Strings::of(lang).words_coming }</p>
             }
             <div>{ for entries.map(fold) }</div>
         </>
@@ -104,7 +105,7 @@ fn of_lesson(entry: &'static Entry, is_open: bool, prose: Prose, lang: Lang) -> 
     let fold = Fold {
         about: entry.about,
         route: LessonRoute::start(id),
-        count: fill(lang.lab().course_variants, &[&count]),
+        count: fill(LabStrings::of(lang).course_variants, &[&count]),
         is_open,
     };
     fold.around(html! { { for cases } }, lang)
@@ -122,7 +123,7 @@ fn breaks(entry: &Entry, breakage: &Breakage) -> Option<Breaks> {
 
 /// One variant.
 pub fn case(case: &Case, prose: Prose, lang: Lang) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let (name, label) = (case.variant.name, case.variant.label.get(lang));
     let words = |kind: &str| prose.get(&format!("{kind}.{name}"));
     let address = format!("#/{}/{}/{name}", Page::Broken.name(), case.lesson);
@@ -148,7 +149,7 @@ pub fn case(case: &Case, prose: Prose, lang: Lang) -> Html {
 }
 
 fn broken_property(case: &Case, breaks: &Breaks, lang: Lang) -> Html {
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let stored = format!("variant.{}", case.variant.name);
     let label = case.variant.label.get(lang);
     let command = format!(

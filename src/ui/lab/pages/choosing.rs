@@ -5,6 +5,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
 use crate::session::Params;
+use crate::strings::LabStrings;
 use crate::ui::course::Chosen;
 use crate::ui::map::minutes;
 use crate::ui::panels::prose::{Prose, prose_text};
@@ -30,7 +31,7 @@ pub struct Choosing<'a> {
 
 impl Choosing<'_> {
     pub fn view(&self) -> Html {
-        let (lab, id) = (self.lang.lab(), self.entry.about.id);
+        let (lab, id) = (LabStrings::of(self.lang), self.entry.about.id);
         let title = self.entry.about.title.get(self.lang);
         let mut lessons = self.syllabus.course.lessons.iter();
         let place = lessons.position(|chosen| chosen.lesson == id);
@@ -73,8 +74,8 @@ impl Choosing<'_> {
         let (role, legend) = match kind {
             Kind::Stories if all.len() < 2 => return Html::default(),
             Kind::Stories => ("stories", lang.pick("Stories: {0}", "讲解：{0}")),
-            Kind::Tasks => ("tasks", lang.lab().teach_tasks),
-            Kind::Variants => ("variants", lang.lab().teach_variants),
+            Kind::Tasks => ("tasks", LabStrings::of(lang).teach_tasks),
+            Kind::Variants => ("variants", LabStrings::of(lang).teach_variants),
         };
         let button = |words: &'static str, role: &'static str, names: Vec<&'static str>| {
             let press = self.changing(move |syllabus| take(syllabus, entry, kind, &names));
@@ -138,7 +139,7 @@ impl Choosing<'_> {
                     <span>{ label }</span>
                 </label>
                 if let Some((_, html)) = task.filter(|(_, html)| !html.is_empty()) {
-                    <details><summary>{ lang.lab().task_asks }</summary>{ prose_text(asked(html)) }</details>
+                    <details><summary>{ LabStrings::of(lang).task_asks }</summary>{ prose_text(asked(html)) }</details>
                 }
             </div>
         }

@@ -3,10 +3,11 @@
 mod own;
 mod shown;
 
-use crate::i18n::{LabStrings, Lang};
+use crate::i18n::Lang;
 use crate::lessons::{COMPARISONS, Comparison};
 use crate::session::{Session, SideBySide, Tally};
 use crate::sim::Micros;
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{Chunk, use_chunks};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::later::Later;
@@ -40,7 +41,7 @@ pub struct PageProps {
 #[component]
 pub fn ComparePage(props: &PageProps) -> Html {
     let PageProps { lang, detail } = props;
-    let (lang, lab) = (*lang, lang.lab());
+    let (lang, lab) = (*lang, LabStrings::of(*lang));
     let detail = match detail.as_str() {
         "" => COMPARISONS[0].id,
         asked => asked,
@@ -65,9 +66,9 @@ pub fn ComparePage(props: &PageProps) -> Html {
     };
     html! {
         <>
-            <h1>{ lang.strings().compare }</h1>
+            <h1>{ Strings::of(lang).compare }</h1>
             <p>{ lab.compare_intro }</p>
-            <nav class="beside__row" aria-label={lang.strings().compare}>{ for COMPARISONS.iter().map(link) }</nav>
+            <nav class="beside__row" aria-label={Strings::of(lang).compare}>{ for COMPARISONS.iter().map(link) }</nav>
             { shown }
             <Own {lang} />
         </>
@@ -203,7 +204,7 @@ impl Component for Compare {
                 <p>{ shown.happens }</p>
                 { self.controls(ctx) }
                 <div class="compare">{ for stages }</div>
-                if self.runs.is_over() { <p class="notice" role="status">{ lang.lab().compare_over }</p> }
+                if self.runs.is_over() { <p class="notice" role="status">{ LabStrings::of(*lang).compare_over }</p> }
                 { numbers(*lang, &self.runs, shown, &ctx.link().callback(Msg::Open)) }
                 <p>{ shown.words }</p>
             </section>
@@ -295,8 +296,8 @@ impl Compare {
 
     fn controls(&self, ctx: &Context<Self>) -> Html {
         let (strings, lab, link) = (
-            ctx.props().lang.strings(),
-            ctx.props().lang.lab(),
+            Strings::of(ctx.props().lang),
+            LabStrings::of(ctx.props().lang),
             ctx.link(),
         );
         let (sign, name) = match self.playing {
@@ -335,7 +336,7 @@ impl Compare {
 
 /// The costs and results of each run.
 fn numbers(lang: Lang, runs: &SideBySide, shown: &Shown, on_open: &Callback<usize>) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let row = |(place, ((run, tally), name)): (usize, ((&dyn Session, &Tally), &String))| {
         let now = run.status().now;
         let each = tally.bytes.checked_div(tally.answers.into());

@@ -2,6 +2,7 @@
 //! copy.
 
 use crate::i18n::Lang;
+use crate::strings::Strings;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::share::copy;
 use wasm_bindgen_futures::spawn_local;
@@ -36,7 +37,7 @@ enum Outcome {
 /// The button.
 #[component]
 pub fn CopyButton(props: &Props) -> Html {
-    let strings = props.lang.strings();
+    let strings = Strings::of(props.lang);
     let outcome = use_state(|| Outcome::Idle);
     let field = use_node_ref();
     {
@@ -69,7 +70,7 @@ pub fn CopyButton(props: &Props) -> Html {
     };
     let said = match *outcome {
         Outcome::Idle => "",
-        Outcome::Copied => strings.copied,
+        Outcome::Copied => strings.more().copied,
         Outcome::Refused => strings.more().copy_by_hand,
     };
     let name = props

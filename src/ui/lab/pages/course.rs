@@ -7,6 +7,7 @@ use super::{assignments, known};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::course::{Chosen, Trouble};
 use crate::ui::hand_in::{HandIn, Run};
@@ -77,11 +78,11 @@ fn to_last() {
 
 /// The message shown if no course has been opened yet.
 fn none(lang: Lang) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     html! {
         <>
             <h1>{ strings.course }</h1>
-            <p>{ lang.lab().course_none }</p>
+            <p>{ LabStrings::of(lang).course_none }</p>
             <p class="beside__row">
                 <a class="btn btn--primary" href="#/">{ strings.to_home }</a>
                 { page_link(strings, Page::Teach, "") }
@@ -92,7 +93,7 @@ fn none(lang: Lang) -> Html {
 
 /// The error page for an invalid course link: what is wrong and what to do.
 fn refused(lang: Lang, trouble: Trouble) -> Html {
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let words = match trouble {
         Trouble::Damaged => lab.course_damaged,
         Trouble::Newer => lab.course_newer,
@@ -113,7 +114,7 @@ fn home(
     on_hand_in: &Callback<Vec<Run>>,
     on_id: Callback<()>,
 ) -> Html {
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let (query, course) = (syllabus.query(), &syllabus.course);
     let title = match &*course.title {
         "" => strings.course,
@@ -150,7 +151,7 @@ fn home(
 
 /// The ways into a lesson, one for each of its stories that the course has, and the minutes of those.
 fn stories(entry: &Entry, syllabus: &Syllabus, route: &LessonRoute, lang: Lang) -> (Html, u16) {
-    let (about, lab) = (entry.about, lang.lab());
+    let (about, lab) = (entry.about, LabStrings::of(lang));
     let all = lessons::stories(about.id).iter().enumerate();
     let taken: Vec<_> = all
         .filter(|(_, story)| syllabus.has_story(about.id, story.name))
@@ -185,7 +186,7 @@ fn lesson(
     words: &Words,
     (lang, on_hand_in): (Lang, &Callback<Vec<Run>>),
 ) -> Html {
-    let (lab, id, query) = (lang.lab(), entry.about.id, &syllabus.query());
+    let (lab, id, query) = (LabStrings::of(lang), entry.about.id, &syllabus.query());
     let tasks = (entry.tasks)()
         .into_iter()
         .filter(|task| chosen.has_task(task));

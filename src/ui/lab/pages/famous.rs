@@ -2,6 +2,7 @@
 
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
+use crate::strings::{LabStrings, Strings};
 use crate::ui::map::page_link;
 use crate::ui::route::{LessonRoute, Page};
 use yew::prelude::*;
@@ -11,19 +12,19 @@ pub const NAME: &str = "famous";
 
 /// The page.
 pub fn famous(lang: Lang) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     html! {
         <>
             <h1>{ lab.famous }</h1>
             <p>{ lab.famous_intro }</p>
             { for FAMOUS.iter().map(|one| one_failure(one, lang)) }
-            <p>{ page_link(lang.strings(), Page::Broken, "") }</p>
+            <p>{ page_link(Strings::of(lang), Page::Broken, "") }</p>
         </>
     }
 }
 
 fn one_failure(one: &'static Famous, lang: Lang) -> Html {
-    let (lab, (name, address)) = (lang.lab(), one.source);
+    let (lab, (name, address)) = (LabStrings::of(lang), one.source);
     html! {
         <article key={one.show} class="beside__case" data-famous={one.show}>
             <h2>{ one.title.get(lang) }</h2>

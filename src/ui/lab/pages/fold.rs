@@ -2,6 +2,7 @@
 
 use crate::i18n::Lang;
 use crate::session::About;
+use crate::strings::LabStrings;
 use crate::ui::route::LessonRoute;
 use yew::prelude::*;
 
@@ -21,7 +22,7 @@ impl Fold {
     /// The fold around its content. The link is inside, since the whole line is a button.
     pub fn around(self, content: Html, lang: Lang) -> Html {
         let (id, title) = (self.about.id, self.about.title.get(lang));
-        let open = lang.lab().course_open;
+        let open = LabStrings::of(lang).course_open;
         html! {
             <details key={id} class="beside__fold" data-lesson={id} open={self.is_open}>
                 <summary><h2>{ title }<small class="quiet">{ self.count }</small></h2></summary>

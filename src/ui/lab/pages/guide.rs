@@ -5,6 +5,7 @@ use super::{address, sheet};
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::About;
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::panels::more::quizzes;
 use crate::ui::panels::prose::{Prose, prose_text};
@@ -24,7 +25,7 @@ pub struct Props {
 #[component]
 pub fn Guide(props: &Props) -> Html {
     let Props { lesson, lang } = *props;
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let words = use_words(vec![lesson], true, lang);
     let prose = words.of(lesson);
     let title = chunks::entry(lesson).map_or("", |entry| entry.about.title.get(lang));
@@ -39,7 +40,7 @@ pub fn Guide(props: &Props) -> Html {
             <h1>{ title }<small class="quiet">{ lab.guide_title }</small></h1>
             <p class="beside__row beside__screen">
                 <button type="button" class="btn btn--primary" onclick={|_| print()}
-                    disabled={!prose.is_whole()}>{ strings.print }</button>
+                    disabled={!prose.is_whole()}>{ strings.more().print }</button>
                 <a class="btn" href={format!("#/{}/{lesson}{}", Page::Guide.name(), sheet::END)}>{ sheet::TITLE.get(lang) }</a>
                 <a class="btn" href={format!("#/{}", Page::Teach.name())}>
                     { strings.for_teachers }
@@ -72,8 +73,8 @@ pub fn guides(lang: Lang) -> Html {
     };
     html! {
         <>
-            <h1>{ lang.strings().guides }</h1>
-            <p>{ lang.lab().guides_intro }</p>
+            <h1>{ Strings::of(lang).guides }</h1>
+            <p>{ LabStrings::of(lang).guides_intro }</p>
             <section><ul class="beside__list">{ for lessons::abouts().iter().map(guide) }</ul></section>
         </>
     }
@@ -101,7 +102,7 @@ fn runs(
 
 /// The broken variants, with the runs that show them.
 fn broken(lesson: &'static str, prose: Prose, lang: Lang) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let Some(entry) = chunks::entry(lesson) else {
         return Html::default();
     };
@@ -119,7 +120,7 @@ fn broken(lesson: &'static str, prose: Prose, lang: Lang) -> Html {
             </article>
         }
     });
-    html! { <section><h2>{ strings.part_variants }</h2>{ for all }</section> }
+    html! { <section><h2>{ strings.more().part_variants }</h2>{ for all }</section> }
 }
 
 pub(super) fn print() {

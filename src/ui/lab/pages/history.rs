@@ -9,6 +9,7 @@ pub use work::{Post, check};
 
 use crate::histories::{DRAWN_MAX, LinModel, decoded};
 use crate::i18n::{Lang, fill};
+use crate::strings::{HistoryStrings, Strings};
 use crate::ui::lab::background::{Background, Said, Task};
 use examples::{EXAMPLES, FORMATS};
 use hand::{Hand, Move};
@@ -155,7 +156,7 @@ impl Component for HistoryPage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (lang, link) = (ctx.props().lang, ctx.link());
-        let strings = lang.history();
+        let strings = HistoryStrings::of(lang);
         let dropped = link.batch_callback(|event: DragEvent| {
             // Dropped text goes into the field by itself.
             let file = event.data_transfer()?.files()?.get(0)?;
@@ -164,7 +165,7 @@ impl Component for HistoryPage {
         });
         html! {
             <div class="checker" ondragover={|event: DragEvent| event.prevent_default()} ondrop={dropped}>
-                <h1>{ lang.strings().history_check }</h1>
+                <h1>{ Strings::of(lang).history_check }</h1>
                 <p>{ strings.intro }</p>
                 <p><strong>{ strings.private }</strong></p>
                 <p class="beside__row" data-role="examples">
@@ -271,7 +272,7 @@ impl HistoryPage {
 
     fn form(&self, ctx: &Context<Self>) -> Html {
         let (lang, link) = (ctx.props().lang, ctx.link());
-        let strings = lang.history();
+        let strings = HistoryStrings::of(lang);
         let submitted = link.callback(|event: SubmitEvent| {
             event.prevent_default();
             Msg::Check
@@ -338,7 +339,7 @@ impl HistoryPage {
     }
 
     fn status(&self, lang: Lang) -> Html {
-        let (strings, finding) = (lang.history(), self.finding(lang));
+        let (strings, finding) = (HistoryStrings::of(lang), self.finding(lang));
         let verdict = finding.and_then(|it| it.verdict.as_deref());
         let words = match self.phase {
             Phase::Working { .. } if self.fails => strings.explaining,
@@ -377,7 +378,7 @@ impl HistoryPage {
                 if let Some(hand) = &self.hand {
                     { hand.view(&ctx.link().callback(Msg::Moved), lang) }
                 } else {
-                    <p class="quiet">{ fill(lang.history().hand_too_long, &[&operations, &kib]) }</p>
+                    <p class="quiet">{ fill(HistoryStrings::of(lang).hand_too_long, &[&operations, &kib]) }</p>
                 }
             </>
         }

@@ -1,6 +1,7 @@
 //! The ID that a student gives once, in a course that gives each student their own seeds.
 
 use crate::i18n::Lang;
+use crate::strings::LabStrings;
 use crate::ui::{place, seat};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -21,7 +22,7 @@ pub fn Identity(props: &Props) -> Html {
         let change = props.on_id.reform(|_: MouseEvent| seat::set_id(""));
         return html! {
             <p class="beside__row" data-role="id-given">
-                <span>{ label }{ lang.lab().colon }<strong>{ id }</strong></span>
+                <span>{ label }{ LabStrings::of(lang).colon }<strong>{ id }</strong></span>
                 // An LMS gives the ID itself.
                 if place::packed_course().is_none() {
                     <button type="button" class="btn btn--quiet" onclick={change}>{ lang.pick("Change", "更改") }</button>

@@ -24,6 +24,7 @@ pub use broken::{Breaks, Case, case};
 pub(super) use copy::CopyButton;
 
 use crate::i18n::Lang;
+use crate::strings::Strings;
 use crate::ui::chunks;
 use crate::ui::map::page_name;
 use crate::ui::place;
@@ -95,7 +96,7 @@ fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
 
 /// The ways from one page of the lab to the others.
 fn lab_links(here: Page, lang: Lang) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     let link = |page: Page| {
         html! {
             <a href={format!("#/{}", page.name())} aria-current={(page == here).then_some("page")}>
@@ -108,7 +109,7 @@ fn lab_links(here: Page, lang: Lang) -> Html {
 
 /// The message shown for a lesson that does not exist.
 fn nothing_here(lang: Lang) -> Html {
-    let strings = lang.strings();
+    let strings = Strings::of(lang);
     html! {
         <>
             <h1>{ strings.not_found_title }</h1>

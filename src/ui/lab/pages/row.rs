@@ -2,6 +2,7 @@
 
 use crate::homework::Solved;
 use crate::i18n::Lang;
+use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::hand_in::{Run, kept_runs};
 use crate::ui::panels::prose::{Prose, prose_text};
 use crate::ui::panels::tasks::light;
@@ -26,7 +27,7 @@ pub struct Of<'a> {
 
 /// A task and its status.
 pub fn task_row(of: &Of<'_>, id: &str) -> Html {
-    let (strings, lab) = (of.lang.strings(), of.lang.lab());
+    let (strings, lab) = (Strings::of(of.lang), LabStrings::of(of.lang));
     let solved = of.solved.iter().find(|solved| solved.id == id);
     let name = format!("task.{id}");
     let title = of.prose.title(&name);
@@ -52,7 +53,7 @@ pub fn task_row(of: &Of<'_>, id: &str) -> Html {
 
 /// The buttons for the run of a solved task.
 pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
-    let (lab, more) = (of.lang.lab(), of.lang.strings().more());
+    let (lab, more) = (LabStrings::of(of.lang), MoreStrings::of(of.lang));
     let runs = kept_runs(of.lesson, core::slice::from_ref(solved), |_| true);
     if runs.is_empty() {
         return html! { <p class="quiet">{ more.no_run }</p> };

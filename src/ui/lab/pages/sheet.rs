@@ -4,6 +4,7 @@ use super::address;
 use super::guide::print;
 use super::words::use_words;
 use crate::i18n::{Lang, Text};
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::panels::prose::{halves, prose_text};
 use crate::ui::route::LessonRoute;
@@ -23,7 +24,7 @@ pub struct Props {
 #[component]
 pub fn Worksheet(props: &Props) -> Html {
     let Props { lesson, lang } = *props;
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let words = use_words(vec![lesson], true, lang);
     let prose = words.of(lesson);
     let title = chunks::entry(lesson).map_or("", |entry| entry.about.title.get(lang));
@@ -44,7 +45,7 @@ pub fn Worksheet(props: &Props) -> Html {
             <h1>{ title }<small class="quiet">{ TITLE.get(lang) }</small></h1>
             <p class="beside__row beside__screen">
                 <button type="button" class="btn btn--primary" onclick={|_| print()}
-                    disabled={!prose.is_whole()}>{ strings.print }</button>
+                    disabled={!prose.is_whole()}>{ strings.more().print }</button>
             </p>
             { words.notice() }
             <p><a href={address(&LessonRoute::start(lesson))}>{ lab.guide_lesson }</a></p>

@@ -10,6 +10,7 @@ use crate::homework::file::{self, Homework};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Entry;
+use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::course::Chosen;
 use crate::ui::hand_in::{HandIn, Run, kept_runs, name_field, signed_name};
@@ -33,7 +34,7 @@ pub struct Props {
 #[component]
 pub fn Tasks(props: &Props) -> Html {
     let lang = props.lang;
-    let (strings, lab) = (lang.strings(), lang.lab());
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let course = Syllabus::read(&props.query).ok();
     let shown = shown(course.as_ref());
     let words = use_words(
@@ -78,7 +79,7 @@ pub fn Tasks(props: &Props) -> Html {
                 <p>{ page_link(strings, Page::Course, "") }</p>
             }
             if is_here { <p>{ lab.tasks_intro }</p> }
-            { may_go(strings) }
+            { may_go(lang) }
             if !*kept {
                 <p class="notice notice--bad" role="alert" data-role="unkept">{ strings.unkept }</p>
             }
@@ -175,7 +176,7 @@ fn lesson(
     let is_under_way = (1..tasks.len()).contains(&count);
     let count = [count, tasks.len()].map(|count| count.to_string());
     let count = fill(
-        lang.strings().more().tasks_count,
+        MoreStrings::of(lang).tasks_count,
         &count.each_ref().map(|count| &**count),
     );
     let of = Of {

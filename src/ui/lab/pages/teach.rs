@@ -8,6 +8,7 @@ use super::words::{every_lesson, use_words};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
+use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{self, use_chunks};
 use crate::ui::course::{Course, TITLE_CHARS_MAX};
 use crate::ui::lesson_page::come_to;
@@ -30,7 +31,7 @@ pub struct Props {
 #[component]
 pub fn Teach(props: &Props) -> Html {
     let lang = props.lang;
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let words = use_words(every_lesson(), false, lang);
     let syllabus = use_state(of_address);
     let chosen = syllabus
@@ -68,12 +69,12 @@ pub fn Teach(props: &Props) -> Html {
     };
     html! {
         <>
-            <h1>{ lang.strings().for_teachers }</h1>
+            <h1>{ Strings::of(lang).for_teachers }</h1>
             <div class="beside__row">
                 <button type="button" class="btn" onclick={|_| come_to("[data-role=earlier]")}>{ lab.grade_title }</button>
-                { page_link(lang.strings(), Page::Guide, "") }
-                { page_link(lang.strings(), Page::Course, "") }
-                { page_link(lang.strings(), Page::Tasks, "") }
+                { page_link(Strings::of(lang), Page::Guide, "") }
+                { page_link(Strings::of(lang), Page::Course, "") }
+                { page_link(Strings::of(lang), Page::Tasks, "") }
                 <KeepOffline />
             </div>
             <h2>{ lab.teach_course }</h2>
@@ -132,7 +133,7 @@ fn keep_in_address(syllabus: &Syllabus) {
 }
 
 fn title_field(lang: Lang, course: &Course, set: &Callback<Course>) -> Html {
-    let (value, lab) = (course.title.clone(), lang.lab());
+    let (value, lab) = (course.title.clone(), LabStrings::of(lang));
     let left = TITLE_CHARS_MAX.saturating_sub(value.chars().count());
     let left = fill(
         lab.teach_title_left,
@@ -160,11 +161,11 @@ fn title_field(lang: Lang, course: &Course, set: &Callback<Course>) -> Html {
 }
 
 fn languages(lang: Lang, course: &Course, set: &Callback<Course>) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let choices = [
         (None, lab.teach_both),
-        (Some(Lang::En), Lang::En.strings().language_name),
-        (Some(Lang::Zh), Lang::Zh.strings().language_name),
+        (Some(Lang::En), Strings::EN.language_name),
+        (Some(Lang::Zh), Strings::ZH.language_name),
     ];
     let choice = |(chosen, words): (Option<Lang>, &'static str)| {
         let tag = chosen.map_or("both", Lang::tag);
@@ -230,7 +231,7 @@ fn new_key() -> String {
 
 /// The field for the link of a course that was made earlier: its marks depend on it.
 fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
-    let (set, lab) = (set.clone(), lang.lab());
+    let (set, lab) = (set.clone(), LabStrings::of(lang));
     let pasted = move |event: InputEvent| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else {
             return;
@@ -272,7 +273,7 @@ fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> 
 
 /// The link of the course.
 fn result(lang: Lang, syllabus: &Syllabus) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let hash = format!("#/{}?{}", Page::Course.name(), syllabus.query());
     let address = place::site() + &hash;
     html! {

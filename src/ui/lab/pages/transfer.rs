@@ -3,6 +3,7 @@
 use super::known::{self, Taken};
 use crate::homework::file::{self, BYTES_MAX, Refusal};
 use crate::i18n::{Lang, Text, fill};
+use crate::strings::LabStrings;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -31,7 +32,7 @@ type Said = Option<(bool, String)>;
 /// The buttons and their status message.
 #[component]
 pub fn Transfer(props: &Props) -> Html {
-    let (lang, lab) = (props.lang, props.lang.lab());
+    let (lang, lab) = (props.lang, LabStrings::of(props.lang));
     let said = use_state(|| Said::None);
     let sure = use_state(|| false);
     let address = use_download(&props.text);
@@ -87,7 +88,7 @@ pub fn Transfer(props: &Props) -> Html {
 
 /// Asks whether all is to be forgotten.
 fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>) -> Html {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let forget = {
         let (ask, tell) = (ask.clone(), tell.clone());
         move |_: MouseEvent| {
@@ -112,7 +113,7 @@ fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>)
 
 /// Imports a file and reports the result.
 async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     // Reject a grossly oversized file without reading it.
     if file.size() > BYTES_MAX as f64 {
         return (false, lab.import_oversized.to_owned());
@@ -131,7 +132,7 @@ async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
 }
 
 fn taken_words(taken: Taken, lang: Lang) -> String {
-    let lab = lang.lab();
+    let lab = LabStrings::of(lang);
     let mut words = fill(lab.imported, &[&taken.added.to_string()]);
     for (count, left_out) in [
         (taken.left_out, lab.left_out),

@@ -1,6 +1,7 @@
 //! Lesson prose for the pages, which need it for several lessons and show it as it loads.
 
 use crate::i18n::Lang;
+use crate::strings::Strings;
 use crate::ui::chunks;
 use crate::ui::panels::prose::Prose;
 use crate::ui::texts;
@@ -26,7 +27,7 @@ impl Words {
         if !self.missing {
             return Html::default();
         }
-        let (strings, again) = (self.lang.strings(), self.again.clone());
+        let (strings, again) = (Strings::of(self.lang), self.again.clone());
         html! {
             <div class="beside__row" role="alert">
                 <p class="notice notice--bad">{ strings.more_words_missing }</p>

@@ -6,6 +6,7 @@ use crate::explore::Budgets;
 use crate::i18n::{Lang, fill};
 use crate::session::{HuntProgress, HuntReport, Linearity, Origin, Unjudged};
 use crate::sim::DiskFault;
+use crate::strings::LabStrings;
 use crate::ui::lab::background::{Background, Explored, Hunt, Said, Task};
 use js_sys::Date;
 use std::cell::RefCell;
@@ -197,7 +198,7 @@ impl Desk {
                 .stopped
                 .map(|stopped| self.stopped_words(stopped, lang));
         }
-        let words = lang.lab();
+        let words = LabStrings::of(lang);
         let seconds = ((Date::now() - self.began_ms) / 1_000.0).max(0.001);
         // A rate is no more than a hint.
         let rate = |count: u64| (count as f64 / seconds).round() as u64;
@@ -219,7 +220,7 @@ impl Desk {
     }
 
     fn stopped_words(&self, stopped: HuntProgress, lang: Lang) -> String {
-        let words = lang.lab();
+        let words = LabStrings::of(lang);
         let tried = match stopped {
             HuntProgress::Shrinking(..) => return words.search_stopped_late.to_owned(),
             HuntProgress::Random(runs, steps) => {

@@ -6,6 +6,7 @@ use crate::explore::Budgets;
 use crate::i18n::Lang;
 use crate::session::PropertyView;
 use crate::sim::DiskFault;
+use crate::strings::LabStrings;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -44,7 +45,7 @@ pub fn form(
     lang: Lang,
     link: &Scope<Search>,
 ) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let is_working = desk.job() == Some(Job::Hunt);
     let submit = link.callback(move |event: SubmitEvent| {
         event.prevent_default();
@@ -89,7 +90,7 @@ fn choice(name: &'static str, key: &'static str, on: Callback<Event>, options: H
 }
 
 fn property(desk: &Desk, claims: &[PropertyView], lang: Lang, link: &Scope<Search>) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let ids: Vec<&'static str> = claims.iter().map(|claim| claim.id).collect();
     let on = link.callback(move |event: Event| {
         let chosen = index(&event)
@@ -110,7 +111,7 @@ fn property(desk: &Desk, claims: &[PropertyView], lang: Lang, link: &Scope<Searc
 }
 
 fn from(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::FromHere(index(&event) == 1)));
     let options = html! {
         <>
@@ -122,7 +123,7 @@ fn from(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
 }
 
 fn how(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::Every(index(&event) == 1)));
     let options = html! {
         <>
@@ -135,7 +136,7 @@ fn how(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
 
 fn disks(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
     use DiskFault::{Lies, Loses, Tears};
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let all: [(&'static [DiskFault], &'static str); 5] = [
         (&[], words.disks_sound),
         (&[Tears], words.disks_tear),
@@ -161,7 +162,7 @@ fn disks(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
 }
 
 fn effort(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::Effort(index(&event))));
     let option = |(place, effort): (usize, &super::desk::Effort)| {
         let known = [effort.runs.into(), effort.states, effort.seconds.into()];
@@ -179,7 +180,7 @@ fn effort(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
 /// How often things may happen in every schedule.
 fn budgets(desk: &Desk, has_disks: bool, lang: Lang, link: &Scope<Search>) -> Html {
     type Of = fn(&mut Budgets) -> &mut u16;
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let all: [(&'static str, &'static str, Of); 7] = [
         ("timers", words.budget_timers, |b| &mut b.timers),
         ("requests", words.budget_requests, |b| &mut b.requests),

@@ -3,9 +3,10 @@
 use super::desk::{Desk, Job};
 use super::{filled, light};
 use crate::checks::Kind;
-use crate::i18n::{LabStrings, Lang, fill};
+use crate::i18n::{Lang, fill};
 use crate::session::{HuntEnd, HuntFind, HuntReport, HuntStop, Origin, PropertyView};
 use crate::sim::Micros;
+use crate::strings::LabStrings;
 use crate::ui::hand_in::run_address;
 use crate::ui::icons::Sign;
 use crate::ui::lab::background::{End, Explored, Way};
@@ -28,7 +29,7 @@ pub fn result(
         claims,
         lesson,
         lang,
-        words: lang.lab(),
+        words: LabStrings::of(lang),
         say,
         is_afresh: desk.was_afresh,
     };

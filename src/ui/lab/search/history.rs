@@ -4,13 +4,14 @@ use super::desk::{Desk, Job};
 use super::{Msg, Search, filled, light};
 use crate::i18n::{Lang, fill};
 use crate::session::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged};
+use crate::strings::LabStrings;
 use crate::ui::icons::Sign;
 use yew::html::Scope;
 use yew::prelude::*;
 
 /// The section about the history.
 pub fn section(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let is_working = desk.job() == Some(Job::History);
     let press = link.callback(move |_: MouseEvent| {
         if is_working {
@@ -41,7 +42,7 @@ pub fn section(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
 }
 
 fn verdict(linear: Result<&Linearity, &Unjudged>, lang: Lang) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let linear = match linear {
         Ok(linear) => linear,
         Err(why) => {
@@ -77,7 +78,7 @@ fn verdict(linear: Result<&Linearity, &Unjudged>, lang: Lang) -> Html {
 }
 
 fn linearizable(order: &[LinearCall], lang: Lang) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     html! {
         <>
             { light(Sign::Holds, "check-row--good", words.linear_yes) }
@@ -90,7 +91,7 @@ fn linearizable(order: &[LinearCall], lang: Lang) -> Html {
 }
 
 fn not_linearizable(failure: &LinearFailure, lang: Lang) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let stuck = &failure.stuck;
     let reply = stuck.reply.as_deref().unwrap_or(words.linear_unknown);
     let at = stuck.returned.map_or_else(String::new, |at| at.to_string());
@@ -124,7 +125,7 @@ fn not_linearizable(failure: &LinearFailure, lang: Lang) -> Html {
 
 /// Operations, in order.
 fn calls(calls: &[LinearCall], lang: Lang) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     let call = |call: &LinearCall| {
         let span = match call.returned {
             Some(at) => format!("{} – {at}", call.called),

@@ -10,6 +10,7 @@ use super::kept::PerLesson;
 use crate::checks::Kind;
 use crate::i18n::{Lang, fill};
 use crate::session::{Breakage, Origin, Params};
+use crate::strings::LabStrings;
 use crate::ui::chunks;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::sheet::Sheet;
@@ -90,7 +91,7 @@ impl Component for Search {
             lesson, lang, ask, ..
         } = ctx.props();
         let (lang, desk) = (*lang, self.desk.borrow());
-        let words = lang.lab();
+        let words = LabStrings::of(lang);
         let Some(entry) = chunks::entry(lesson) else {
             return Html::default();
         };
@@ -141,7 +142,7 @@ fn variant_of(lesson: &str, link: &str) -> Option<(usize, &'static Breakage)> {
 
 /// How far it is, or why it could not begin.
 fn progress(desk: &Desk, lang: Lang) -> Html {
-    let words = lang.lab();
+    let words = LabStrings::of(lang);
     if let Some(trouble) = desk.trouble {
         let said = match trouble {
             desk::Trouble::NoThread => words.search_no_thread,

@@ -4,6 +4,7 @@ use super::{address, go_to, shown};
 use crate::i18n::Lang;
 use crate::session::lesson_of;
 use crate::session::words::{link_value, link_words};
+use crate::strings::LabStrings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ pub struct Props {
 /// Two fields for the links of runs.
 #[component]
 pub fn Own(props: &Props) -> Html {
-    let (lang, lab) = (props.lang, props.lang.lab());
+    let (lang, lab) = (props.lang, LabStrings::of(props.lang));
     let fields = [use_node_ref(), use_node_ref()];
     let problem = use_state(String::new);
     let compare = {

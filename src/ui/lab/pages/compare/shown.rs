@@ -4,6 +4,7 @@ use super::super::nothing_here;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, COMPARISONS, Compared, Comparison};
 use crate::session::words::link_words;
+use crate::strings::LabStrings;
 use crate::ui::chunks;
 use yew::prelude::*;
 
@@ -76,7 +77,7 @@ impl Shown {
     }
 
     fn own(detail: &str, lang: Lang) -> Result<Self, Html> {
-        let lab = lang.lab();
+        let lab = LabStrings::of(lang);
         let links =
             runs(detail).filter_map(|(lesson, link)| Some((chunks::opening(lesson)?, link)));
         let runs = Compared::of_links(links).map_err(|error| {

@@ -3,6 +3,7 @@
 use super::shown::drawing;
 use crate::histories::{Marks, Recording};
 use crate::i18n::{Lang, fill};
+use crate::strings::HistoryStrings;
 use yew::prelude::*;
 
 /// A change to the order.
@@ -46,7 +47,7 @@ impl Hand {
     }
 
     pub fn view(&self, on_move: &Callback<Move>, lang: Lang) -> Html {
-        let (strings, count) = (lang.history(), self.history.operations());
+        let (strings, count) = (HistoryStrings::of(lang), self.history.operations());
         let objection = |next| self.history.objection(&self.order, next, lang);
         let counts = [self.order.len(), count].map(|count| count.to_string());
         let (class, words) = match self.refused.and_then(objection) {

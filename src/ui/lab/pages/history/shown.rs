@@ -2,6 +2,7 @@
 
 use super::work::Finding;
 use crate::i18n::Lang;
+use crate::strings::HistoryStrings;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -9,7 +10,7 @@ use yew::prelude::*;
 pub fn explanation(finding: &Finding, lang: Lang) -> Html {
     html! {
         <div data-role="explanation">
-            { drawing(finding.svg.clone(), lang.history().drawing) }
+            { drawing(finding.svg.clone(), HistoryStrings::of(lang).drawing) }
             { for finding.passages.iter().map(|(words, rows)| passage(words, rows, lang)) }
         </div>
     }
@@ -45,7 +46,7 @@ pub fn problem(words: &str) -> Html {
 }
 
 fn passage(words: &str, rows: &[[String; 3]], lang: Lang) -> Html {
-    let strings = lang.history();
+    let strings = HistoryStrings::of(lang);
     let heads = [strings.operation, strings.client, strings.lines];
     html! {
         <>

@@ -5,6 +5,7 @@ use crate::histories::{
     LISTED_MAX, LinModel, Marks, Recording, Refusal, Wrong, clipped, legible, verdict_name,
 };
 use crate::i18n::{Lang, fill};
+use crate::strings::HistoryStrings;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
@@ -95,7 +96,7 @@ pub fn check(text: &str, model: &str, initial: &str, post: Post) {
 }
 
 fn problem(refusal: &Refusal, lang: Lang) -> String {
-    let strings = lang.history();
+    let strings = HistoryStrings::of(lang);
     let words = match refusal {
         Refusal::Empty => strings.empty.to_owned(),
         Refusal::History(Wrong { line, why }) => {
@@ -107,7 +108,7 @@ fn problem(refusal: &Refusal, lang: Lang) -> String {
 }
 
 fn finding(history: &Recording, report: &Report, seconds: f64, lang: Lang) -> Finding {
-    let (strings, verdict) = (lang.history(), &report.verdict);
+    let (strings, verdict) = (HistoryStrings::of(lang), &report.verdict);
     let note = |words, number: u64| (fill(words, &[&number.to_string()]), Vec::new());
     let mut passages = match verdict {
         Verdict::GaveUp(Bound::Memory) => vec![note(strings.at_memory, MB_MAX)],

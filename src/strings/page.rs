@@ -1,7 +1,7 @@
-//! The interface strings: one table, both languages side by side, so that a missing one does not
-//! compile. `{0}`, `{1}` are places for [`super::fill`].
+//! The strings that a first visit needs.
 
-use super::{Lang, MoreStrings, tables};
+use super::{MoreStrings, tables};
+use crate::i18n::Lang;
 
 tables! {
     /// Every fixed string of the page itself.
@@ -135,13 +135,11 @@ tables! {
     // Faults
     faults: "Faults", "故障";
     heal_all: "Heal all links", "恢复所有链路";
-    latency: "Latency", "延迟";
     apply: "Apply", "应用";
     partition: "Partition…", "网络分区…";
     crash_role: "Crash {0}", "让{0}崩溃";
     chaos: "Schedule…", "定时故障…";
     tracks: "Parts of this lesson", "本课的各部分";
-    stop_schedules: "Stop schedules", "停止定时故障";
 
     // Why an act was refused
     error_no_node: "There is no such node.", "没有这个节点。";
@@ -167,27 +165,12 @@ tables! {
     inspector: "Inspector", "检查面板";
     inspector_open: "Look inside", "看看内部";
     inspector_close: "Close the inside view", "关闭内部视图";
-    kind_fault: "Fault", "故障";
-    kind_note: "Event", "事件";
-    kind_message: "Message", "消息";
-    kind_timer: "Timer", "定时器";
-    kind_client: "Client", "客户端";
-    column_time: "Time", "时间";
-    go_there: "Go to {0}", "转到 {0}";
     why: "Why?", "为什么？";
     now: "now", "现在";
-    kind_always: "always", "始终";
-    kind_sometimes: "sometimes", "有时";
-    kind_eventually: "eventually", "终将";
-    always_note: "must hold after every step", "每一步之后都必须成立";
-    sometimes_note: "happens in some runs", "在某些运行中会发生";
-    eventually_note: "happens once all faults are over", "故障全部消除后终将发生";
 
     // Story
     story: "Story", "讲解";
     story_step: "{0} of {1}", "第 {0} 段，共 {1} 段";
-    story_reached: "reached at {0}", "发生于 {0}";
-    story_next: "Next: {0}", "接下来：{0}";
     story_continue: "Continue", "继续";
     story_begin: "Start the story", "开始讲解";
     story_key: "Space, or the clicker's Page Down", "空格键，或翻页笔的下一页";
@@ -207,9 +190,6 @@ tables! {
     end_build: "Build the rule: {0}", "搭规则：{0}";
     end_lesson: "Next lesson: {0}", "下一课：{0}";
     coach: "Click a node, a link or a message to break it.", "点击节点、链路或消息，就能让它出故障。";
-    hint_node: "Click to crash, pause, slow or isolate it.", "点击可使其崩溃、暂停、变慢或被隔离。";
-    hint_link: "Click to cut it, or to make it slow or lossy.", "点击可将其切断，或让它变慢、丢包。";
-    hint_message: "Click to lose, delay or duplicate it.", "点击可让它丢失、延迟或重复。";
     climax_go_on: "Go on", "继续";
     climax_back: "Back a second", "退回一秒";
     climax_share: "Share this", "分享这一刻";
@@ -219,12 +199,8 @@ tables! {
     nothing_interesting: "Nothing important will happen by itself. Send a client request, or crash a node.",
         "接下来不会自行发生重要的事。请让客户端发请求，或让节点宕机。";
     story_waiting: "The run has not reached this yet.", "运行还没有走到这里。";
-    show_moment: "Show the moment", "回到那一刻";
     part_story: "Story", "讲解";
     part_tasks: "Tasks", "任务";
-    part_build: "Build", "搭规则";
-    part_variants: "Variants", "变体";
-    part_setup: "Set-up", "设置";
     part_more: "More", "更多";
     predict: "What happens next?", "接下来会发生什么？";
     predict_note: "The answer comes from running a copy of this system ahead.",
@@ -239,21 +215,14 @@ tables! {
     task_solved_now: "Task solved: {0}", "任务已完成：{0}";
     unkept: "Your browser could not save this (private window or full storage). Export your homework, or copy your submissions, before you leave this lesson.",
         "浏览器未能保存（无痕窗口，或存储空间已满）。离开本课之前，请先导出作业或复制提交内容。";
-    print: "Print", "打印";
-    seed: "Seed", "随机种子";
 
     // Measure
     lab_coming: "Loading this part of the page…", "正在加载这部分内容……";
     lab_missing: "This part of the page could not be loaded. The rest works without it. Check the connection, then try again.",
         "这部分内容未能加载，其余部分不受影响。请检查网络连接，然后重试。";
 
-    // Share
-    copied: "Copied.", "已复制。";
-
     // Help
     key_space: "Space", "空格";
-
-    search_open: "Find a failure, check the history…", "搜索反例、检验历史……";
 
     // Notices
     notices: "Notices", "通知";
@@ -263,9 +232,6 @@ tables! {
 impl Strings {
     /// The strings for menus, dialogs and tabs in the same language.
     pub fn more(&self) -> &'static MoreStrings {
-        match Lang::from_tag(self.tag) {
-            Some(Lang::Zh) => MoreStrings::ZH,
-            _ => MoreStrings::EN,
-        }
+        MoreStrings::of(Lang::from_tag(self.tag).unwrap_or_default())
     }
 }

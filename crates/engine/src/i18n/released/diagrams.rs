@@ -1,4 +1,4 @@
-//! The strings of the diagrams, which a first visit does not wait for: see [`super::strings`].
+//! [`DiagramStrings`] as it was released.
 
 use super::tables;
 

@@ -1,5 +1,4 @@
-//! The strings of the home page, which a visit to another lesson does not wait for: see
-//! [`super::strings`].
+//! [`HomeStrings`] as it was released.
 
 use super::tables;
 

@@ -1,4 +1,4 @@
-//! The strings of the lab, which a first visit does not wait for: see [`super::strings`].
+//! The strings of the lab, which a first visit does not wait for: see [`super`].
 
 use super::tables;
 
@@ -51,7 +51,6 @@ tables! {
     grade_unread: "The browser could not read it, or the files exceed 64 MB in total. Choose fewer files. If it is a folder, choose it with the button.",
         "浏览器无法读取，或文件总大小超过了 64 MB。请少选一些文件。如果它是文件夹，请用按钮选择。";
     grade_done: "{0} of {1} graded, {2} solved.", "已评分 {0} / {1} 份，其中 {2} 份完成了任务。";
-    grade_csv: "Copy as CSV", "复制为 CSV";
     grade_name: "Name", "姓名";
     grade_task: "Task", "任务";
     grade_solved: "Solved", "完成";
@@ -60,7 +59,6 @@ tables! {
     grade_faults: "Faults", "故障";
     grade_yes: "yes", "是";
     grade_no: "no", "否";
-    grade_command: "For thousands of submissions, the command line does the same, faster:", "提交量很大时，可以用命令行完成同样的评分，速度更快：";
 
     // A teacher makes a course
     teach_course: "Make a course", "制作课程安排";
@@ -106,7 +104,6 @@ tables! {
     famous_intro: "Each of these happened to a real system or was described for one. The runs come from the lessons: press play, stop where you like, and change what happened.",
         "下列故障都发生在真实系统中，或是对真实系统的分析。每次运行都取自课程：点播放，随时停下，亲手改写经过。";
     famous_play: "Play it", "播放";
-    broken_filter: "Lessons", "课程";
     broken_all: "All lessons", "全部课程";
     broken_here: "Link to: {0}", "链接到：{0}";
     broken_breaks: "What it breaks", "破坏的性质";

@@ -1,5 +1,5 @@
 //! The strings of menus, dialogs and tabs, which a first look does not wait for: see
-//! [`super::strings`].
+//! [`super`].
 
 use super::tables;
 
@@ -54,7 +54,6 @@ tables! {
     space_time_name: "Space-time diagram: a line for each node, arrows for messages",
         "时空图：每个节点一条线，箭头表示消息";
     space_time_empty: "Nothing has been sent in this window.", "这个时间窗口内没有消息。";
-    space_time_hint: "Click an arrow or a mark to see why it happened.", "点击箭头或标记，查看它为什么发生。";
     check_holding: "holding", "成立";
     check_violated: "violated", "被违反";
     check_witnessed: "seen", "已见到";
@@ -84,18 +83,10 @@ tables! {
     no_run: "Its run was not saved. Solve the task again to hand it in.",
         "当时没有保留运行记录，重新完成一次才能提交。";
     pages: "More of this site", "本站其他页面";
-    offline_keep: "Save everything for offline use", "保存全部内容，供离线使用";
-    offline_of: "{0} of {1} files saved.", "已保存 {0} / {1} 个文件。";
-    offline_all: "Everything is saved: every lesson opens without a network.", "已全部保存：没有网络也能打开每一课。";
-    offline_failed: "Some files could not be saved. Check the connection and the free space, then try again to resume.",
-        "未能保存全部内容。请检查网络连接和剩余空间，然后重试，会接着保存。";
-    offline_refused: "This browser does not let this page save anything for offline use.", "这个浏览器不允许本页面保存离线内容。";
     task_solved_here: "solved in this run, step {0}", "在这次运行的第 {0} 步完成";
     task_solved_before: "solved earlier", "以前完成过";
     task_set_up: "Set up this task", "按任务要求设置";
     task_unfit: "This task needs other settings.", "这个任务需要其他设置。";
-    tasks_may_go: "The browser may delete solved tasks. Safari does so after 7 days without a visit. To keep them, export them from My homework.",
-        "浏览器可能会删除已完成的任务。连续 7 天未访问，Safari 就会删除。如需保留，请在“我的作业”中导出。";
     tasks_count: "{0} of {1} solved", "已完成 {0} / {1}";
     variants_intro: "Each of these leaves out one rule. Choose one, and make a property fail.",
         "每个变体都少了一条规则。选一个，想办法让某条性质被违反。";
@@ -143,9 +134,6 @@ tables! {
         "这次运行太长，做成二维码后排会扫不清。请改为分享链接，或者回到更早的时刻另做操作。";
     open_here: "Open in Netsplit", "在 Netsplit 中打开";
     quiz_title: "Questions for the class", "课堂提问";
-    hint_solid: "Solid frame: this is settled.", "实线框：已确定，不再改变。";
-    hint_dashed: "Dashed frame: this may still change.", "虚线框：还可能改变。";
-    hint_timer: "A timer: it runs out when the ring is gone. Click the node to let it run out now.", "定时器：圆环消失时到期。点击节点可让它立即到期。";
     quiz_note: "Questions about common mistakes. Let everyone vote, discuss it with a neighbour, and vote again. In presenter mode, press M.",
         "针对常见误解的选择题。先让大家投票，再与邻座讨论，然后重新投票。演示模式下按 M 键即可出题。";
     quiz_answer: "Show the answer", "显示答案";
@@ -183,4 +171,30 @@ tables! {
     check_unclaimed: "not claimed", "不作保证";
     check_since: "Not claimed since {0}, because {1}", "自 {0} 起不作保证，因为{1}";
     checks_unclaimed: "None is violated so far. Not claimed: {0}.", "到目前为止没有性质被违反；有 {0} 条不作保证。";
+
+    // Kinds of events and of properties
+    kind_fault: "Fault", "故障";
+    kind_note: "Event", "事件";
+    kind_message: "Message", "消息";
+    kind_timer: "Timer", "定时器";
+    kind_client: "Client", "客户端";
+    kind_always: "always", "始终";
+    kind_sometimes: "sometimes", "有时";
+    kind_eventually: "eventually", "终将";
+    always_note: "must hold after every step", "每一步之后都必须成立";
+    sometimes_note: "happens in some runs", "在某些运行中会发生";
+    eventually_note: "happens once all faults are over", "故障全部消除后终将发生";
+
+    // Shared by menus, tabs and pages
+    stop_schedules: "Stop schedules", "停止定时故障";
+    column_time: "Time", "时间";
+    go_there: "Go to {0}", "转到 {0}";
+    search_open: "Find a failure, check the history…", "搜索反例、检验历史……";
+    copied: "Copied.", "已复制。";
+    print: "Print", "打印";
+    seed: "Seed", "随机种子";
+    part_solve: "Solve", "解题";
+    part_build: "Build", "搭规则";
+    part_variants: "Variants", "变体";
+    part_setup: "Set-up", "设置";
 }
