@@ -235,11 +235,11 @@ mod tests {
     use crate::protocol::Request;
     use engine::sim::Micros;
     use kit::ask;
-    use kit::scene::{Area, Mark, labels};
+    use kit::scene::Mark;
     use kit::session::{Run, Session};
 
     #[test]
-    fn vectors_and_a_comparison_are_readable_with_any_number_of_banks() {
+    fn a_comparison_has_its_verdict_with_any_number_of_banks() {
         for banks in 2..=6 {
             let params = Params::defaults(&PARAMS)
                 .with(&PARAMS, "nodes", banks.into())
@@ -260,14 +260,6 @@ mod tests {
             let scene = run.scene(Micros::ZERO, Lang::En);
             let is_verdict = |mark: &&Mark| format!("{mark:?}").contains("concurrent");
             assert_eq!(scene.backdrop.iter().filter(is_verdict).count(), 2);
-            let mut taken: Vec<Area> = scene.nodes.iter().map(Area::of_node).collect();
-            for label in labels(&scene) {
-                assert!(
-                    label.area.within_stage() && !taken.iter().any(|area| area.meets(&label.area)),
-                    "{banks} banks"
-                );
-                taken.push(label.area);
-            }
         }
     }
 }

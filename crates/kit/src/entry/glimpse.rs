@@ -20,6 +20,7 @@ const ASKS_EVERY_MS: u64 = 4_000;
 const WRITES: u64 = 12;
 
 /// A moment of a run.
+#[deprecated(note = "take the scene of `first_run`")]
 pub struct Glimpse {
     /// The scene to show.
     pub scene: Scene,
@@ -30,6 +31,8 @@ pub struct Glimpse {
 }
 
 /// The picture of a lesson at its snapshot time; `None` if it cannot be opened with its defaults.
+#[deprecated(note = "take the scene of `first_run`")]
+#[allow(deprecated)]
 pub fn glimpse(entry: &Opening, lang: Lang) -> Option<Glimpse> {
     let run = first_run(entry)?;
     let servers = run.nodes().into_iter().filter(|(_, _, server)| *server);

@@ -4,7 +4,9 @@ mod building;
 mod glimpse;
 
 pub use building::{SEED, proof, proof_with, task_of};
-pub use glimpse::{Glimpse, first_run, glimpse, living_run};
+#[allow(deprecated)]
+pub use glimpse::{Glimpse, glimpse};
+pub use glimpse::{first_run, living_run};
 
 use crate::session::experiment::Experiment;
 use crate::session::{

@@ -1,10 +1,14 @@
 //! Label placement: labels go on the outer side of their nodes, clear of links, and never overlap. Placement depends
 //! on the space available; a crowded stage gets less text.
+//!
+//! The page draws plates instead (see [`crate::board`]). These items stay for programs that were written against them.
+#![allow(deprecated)]
 
-use super::{Point, STAGE, Scene, SceneNode};
+use super::{Area, Point, STAGE, Scene, SceneNode, width};
 use engine::sim::LossReason;
 
 /// How far a timer's arc is from a node's outline, in stage units.
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub const ARC_GAP: f64 = 9.0;
 /// How far a node reaches beyond its outline: its arc, and some air.
 const REACH: f64 = ARC_GAP + 5.0;
@@ -13,6 +17,7 @@ const ROLE: f64 = 25.0;
 const DOTS: f64 = 13.0;
 const SIGN: f64 = 24.0;
 /// One cell of a strip.
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub const CELL: Point = Point { x: 44.0, y: 27.0 };
 /// How wide the number of the cells that are left out is.
 const MORE: f64 = 36.0;
@@ -38,6 +43,7 @@ const LOST: Point = Point { x: 50.0, y: 50.0 };
 
 /// The content of a label.
 #[derive(Clone, PartialEq, Debug)]
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub enum Says {
     /// The role of the node.
     Role,
@@ -49,29 +55,16 @@ pub enum Says {
     Sign(usize),
 }
 
-/// A rectangle on the stage.
-#[derive(Copy, Clone, PartialEq, Debug)]
-pub struct Area {
-    /// Its middle.
-    pub at: Point,
-    /// How wide and high it is.
-    pub size: Point,
-}
-
 impl Area {
-    /// True when the two share any place.
-    pub fn meets(&self, other: &Self) -> bool {
-        (self.at.x - other.at.x).abs() * 2.0 < self.size.x + other.size.x
-            && (self.at.y - other.at.y).abs() * 2.0 < self.size.y + other.size.y
-    }
-
     /// True when none of it is beyond the stage.
+    #[deprecated(note = "the stage draws plates: see `board::Board`")]
     pub fn within_stage(&self) -> bool {
         let (x, y) = (self.size.x / 2.0, self.size.y / 2.0);
         (x..=STAGE.x - x).contains(&self.at.x) && (y..=STAGE.y - y).contains(&self.at.y)
     }
 
     /// The area that a node occupies, including its arc.
+    #[deprecated(note = "the stage draws plates: see `board::Board`")]
     pub fn of_node(node: &SceneNode) -> Self {
         let wide = 2.0 * (node.radius + ARC_GAP);
         let size = Point { x: wide, y: wide };
@@ -81,6 +74,7 @@ impl Area {
 
 /// Something written by a node.
 #[derive(Clone, PartialEq, Debug)]
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub struct Label {
     /// Which node, by its place in the scene.
     pub node: usize,
@@ -92,13 +86,8 @@ pub struct Label {
     pub tight: bool,
 }
 
-/// How wide words are, at the most, in letters of that size.
-pub fn width(words: &str, letters: f64) -> f64 {
-    let ems = |c: char| if c.is_ascii() { 0.59 } else { 1.0 };
-    letters * words.chars().map(ems).sum::<f64>()
-}
-
 /// Everything written by the nodes.
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub fn labels(scene: &Scene) -> Vec<Label> {
     let nodes = &scene.nodes;
     let common = common_role(nodes);
@@ -142,6 +131,7 @@ pub fn labels(scene: &Scene) -> Vec<Label> {
 
 /// The lost messages whose reason is shown, as an index into the scene and a label area: the most recent ones, where
 /// there is room.
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub fn reasons(
     scene: &Scene,
     labels: &[Label],
@@ -201,6 +191,7 @@ fn side(node: &SceneNode) -> f64 {
 }
 
 /// True when there are so many nodes that their labels are reduced.
+#[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub fn is_crowded(nodes: &[SceneNode]) -> bool {
     nodes.len() >= CROWD
 }

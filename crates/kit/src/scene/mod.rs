@@ -1,5 +1,6 @@
 //! The drawable scene: plain data and layout, independent of protocols and the DOM.
 
+mod area;
 mod backdrop;
 mod chart;
 mod decimal;
@@ -16,10 +17,12 @@ mod waterfall;
 mod way;
 mod zone;
 
+pub use area::{Area, width};
 pub use backdrop::{Align, Bar, Mark, on_circle};
 pub use chart::{Chart, ChartBar, ChartLine, ChartPlot, Stroke};
 pub use decimal::decimal;
-pub use labels::{ARC_GAP, Area, CELL, Label, Says, is_crowded, labels, reasons, width};
+#[allow(deprecated)]
+pub use labels::{ARC_GAP, CELL, Label, Says, is_crowded, labels, reasons};
 pub use layout::{Point, ring, round, row};
 pub use lost::lay_apart;
 pub use plate::{Capsule, Fact, NodeKind, Pictogram, Piece};

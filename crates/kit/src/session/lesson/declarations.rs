@@ -56,6 +56,16 @@ pub struct Place {
     pub radius: f64,
 }
 
+impl Place {
+    /// The places of so many nodes in a ring that fills the stage.
+    pub(crate) fn ring(count: u16) -> Vec<Self> {
+        let (from, to) = (Point { x: 110.0, y: 110.0 }, Point { x: 690.0, y: 510.0 });
+        let radius = f64::min(44.0, 500.0 / f64::from(count));
+        let points = crate::scene::ring(count, from, to).into_iter();
+        points.map(|at| Self { at, radius }).collect()
+    }
+}
+
 /// A role that faults can name, such as the leader.
 #[derive(Debug)]
 pub struct Role {

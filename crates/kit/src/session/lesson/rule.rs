@@ -126,6 +126,7 @@ impl Built {
     }
 
     /// The same lines but for one: chosen if it was not.
+    #[deprecated(note = "flip the line's bit in `chosen`")]
     pub const fn with_other(&self, place: usize) -> Self {
         Self {
             rule: self.rule,

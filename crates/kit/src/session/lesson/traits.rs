@@ -90,8 +90,11 @@ pub trait Picture: Lesson {
     /// The numbers that a run keeps as it goes, for [`Picture::chart`]; `None` for a lesson without a chart.
     const SAMPLING: Option<Sampling<Self::P>> = None;
 
-    /// The node positions, one per node. The stage stretches them for nodes that are in no zone.
-    fn places(params: &Params) -> Vec<Place>;
+    /// The node positions, one per node. The stage stretches them for nodes that are in no zone. The default
+    /// is a ring, which is enough for a lesson whose zones hold all its nodes.
+    fn places(params: &Params) -> Vec<Place> {
+        Place::ring(Self::protocol(params).node_count())
+    }
     /// Where the nodes stand on a wide stage and on a tall one, and how large their plates are.
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         let _ = (params, lang);
