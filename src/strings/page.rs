@@ -190,10 +190,10 @@ tables! {
     end_build: "Build the rule: {0}", "搭规则：{0}";
     end_lesson: "Next lesson: {0}", "下一课：{0}";
     coach: "Click a node, a link or a message to break it.", "点击节点、链路或消息，就能让它出故障。";
-    climax_go_on: "Go on", "继续";
-    climax_back: "Back a second", "退回一秒";
-    climax_share: "Share this", "分享这一刻";
-    climax_stop: "Stop when a property breaks", "性质被违反时暂停";
+    violation_go_on: "Go on", "继续";
+    violation_back: "Back a second", "退回一秒";
+    violation_share: "Share this", "分享这一刻";
+    violation_stop: "Stop when a property breaks", "性质被违反时暂停";
     rule_is_built: "Runs with a rule from the tab “Build”", "采用“搭规则”一栏中选出的规则";
     variant_is_broken: "Broken on purpose: {0}", "故意出错：{0}";
     nothing_interesting: "Nothing important will happen by itself. Send a client request, or crash a node.",

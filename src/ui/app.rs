@@ -1,10 +1,10 @@
 //! The app: which page the address asks for, and the settings that all of it shares.
 
 use super::chunks::{self, Chunk, use_chunks};
-use super::lab::{Lab, Panel};
-use super::later::Later;
+use super::deferred::Deferred;
 use super::map::page_name;
 use super::moment;
+use super::pages::PageLoader;
 use super::place;
 use super::route::{LessonRoute, Page, Route, only_lang};
 use super::seat;
@@ -55,7 +55,7 @@ pub fn App() -> Html {
         settings: *settings,
         set,
     };
-    html! { <ContextProvider<Prefs> context={prefs}><Later>{ page }</Later></ContextProvider<Prefs>> }
+    html! { <ContextProvider<Prefs> context={prefs}><Deferred>{ page }</Deferred></ContextProvider<Prefs>> }
 }
 
 /// The properties of [`HomePage`].
@@ -177,7 +177,7 @@ fn beside(page: Page, detail: String, lang: Lang) -> Html {
     let course = is_of_course.then(|| detail.clone());
     html! {
         <Shell key={page.name()} class="page" {course}>
-            <Lab panel={Panel::Page(page)} {lang} {detail} />
+            <PageLoader {page} {lang} {detail} />
         </Shell>
     }
 }

@@ -1,4 +1,4 @@
-//! A screen that a hall looks at: all of it, and it does not go dark. Both are wishes, which a browser may lack or
+//! A screen that an audience looks at: all of it, and it does not go dark. Both are wishes, which a browser may lack or
 //! refuse; the page is as large without them.
 
 use gloo_events::EventListener;

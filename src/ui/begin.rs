@@ -5,8 +5,8 @@
 
 use super::app::App;
 use super::chunks::{self, Chunk, fetch_all};
+use super::deferred::{self, next_task};
 use super::home::FIRST;
-use super::later::{self, next_task};
 use super::moment;
 use super::place;
 use super::route::Route;
@@ -43,9 +43,9 @@ pub fn begin() {
         else {
             return;
         };
-        later::begin();
+        deferred::begin();
         yew::Renderer::<App>::with_root(body.clone().into()).render();
-        later::end().await;
+        deferred::end().await;
         document.set_body(Some(&body));
     });
 }

@@ -6,10 +6,10 @@
 
 use super::class::{CLASS, ClassParts};
 use super::home::{HOME, Home};
-use super::lab::pages::{PAGES, Pages};
 use super::lab::{LabParts, PARTS};
 use super::lesson_page::inside::{INSIDE, Inside};
 use super::lesson_page::{TOOLS, Tools};
+use super::pages::{PAGES, Pages};
 use super::panels::Panels;
 use super::settings::use_prefs;
 use super::sheet::wear;

@@ -1,4 +1,4 @@
-//! The address of a moment as a QR code, for the phones of a hall.
+//! The address of a moment as a QR code, for the phones of an audience.
 
 use super::dialog::Dialog;
 use super::share::Shared;

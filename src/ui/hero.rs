@@ -1,8 +1,8 @@
 //! The first screen of the home page: a real run of the retry lesson without an idempotency key. The visitor loses
 //! the reply to a payment, and sees the customer charged twice.
 
+use super::deferred::{Deferred, is_beginning};
 use super::icons::{Sign, icon};
-use super::later::{Later, is_beginning};
 use super::map::{fetch_ahead, number};
 use super::named::Named;
 use super::play::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
@@ -165,8 +165,8 @@ impl Component for Hero {
         html! {
             <figure class={classes!("glimpse", is_broken.then_some("glimpse--broken"))}>
                 <div class="stage">
-                    <Later><Stage staging={self.staging.clone()} {resting} {lang} painter={self.painter.clone()} {named}
-                        on_pick={ctx.link().callback(Msg::Pick)} /></Later>
+                    <Deferred><Stage staging={self.staging.clone()} {resting} {lang} painter={self.painter.clone()} {named}
+                        on_pick={ctx.link().callback(Msg::Pick)} /></Deferred>
                 </div>
                 <figcaption>
                     <p role="status">{ caption(HomeStrings::of(lang), self.phase) }</p>

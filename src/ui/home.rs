@@ -2,8 +2,8 @@
 //! a lesson need not wait for it.
 
 use super::chunks::{self, Chunk, use_chunks};
+use super::deferred::Deferred;
 use super::hero::Hero;
-use super::later::Later;
 use super::map::{FAMOUS_ADDRESS, LessonMap};
 use super::offline::KeepOffline;
 use super::route::LessonRoute;
@@ -46,10 +46,10 @@ fn home(lang: Lang) -> Html {
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
                 // The build makes the page's description of it.
                 <p class="hero__more" hidden=true>{ HomeStrings::of(lang).promise_more }</p>
-                <Later><FirstGlimpse {lang} /></Later>
+                <Deferred><FirstGlimpse {lang} /></Deferred>
             </section>
-            <Later><LessonMap {lang} /></Later>
-            <Later>{ assignments(lang) }{ failures(lang) }</Later>
+            <Deferred><LessonMap {lang} /></Deferred>
+            <Deferred>{ assignments(lang) }{ failures(lang) }</Deferred>
             <KeepOffline />
         </Shell>
     }

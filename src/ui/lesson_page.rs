@@ -7,14 +7,14 @@ mod deadline;
 mod drive;
 mod frame;
 mod given;
-mod hall;
 pub(super) mod hosted;
+mod hover;
 pub(super) mod inside;
 mod news;
 mod opening;
 mod overlay;
 mod playback;
-mod pointing;
+mod presenter;
 mod sharing;
 mod shown;
 mod view;
@@ -177,12 +177,12 @@ pub struct LessonPage {
     run: Option<RunCell>,
     source: Source,
     playback: Playback,
-    telling: Telling,
+    story_state: StoryState,
     panes: Panes,
     reading: Reading,
     shown: Shown,
     painter: Painter,
-    pointing: Pointing,
+    hover: HoverState,
     news: News,
     attention: Attention,
     /// The parts of the lesson that the course includes, if it was opened from a course.
@@ -232,7 +232,7 @@ enum Mode {
 
 /// How the story is told.
 #[derive(Default)]
-struct Telling {
+struct StoryState {
     mode: Mode,
     /// The step of the story that is on its way.
     drive: Option<Drive>,
@@ -260,7 +260,7 @@ struct Panes {
     inside: bool,
     /// How often the inspector was opened for its measurements.
     measured: usize,
-    /// True while the story column is shown to a hall.
+    /// True while the story column is shown to an audience.
     story: bool,
     banner: bool,
     /// True until the reader has clicked something on the stage once.
@@ -279,7 +279,7 @@ struct Reading {
 
 /// The reader's hover target and pending selection.
 #[derive(Default)]
-struct Pointing {
+struct HoverState {
     /// The word that the reader points at.
     word: Option<AttrValue>,
     /// The thing on the stage that the reader points at.
@@ -368,11 +368,11 @@ impl Component for LessonPage {
                 ..Source::default()
             },
             playback: Playback::new(ctx, speed_milli),
-            telling: Telling {
+            story_state: StoryState {
                 mode,
                 questions: !route.embed && route.show.is_none(),
                 stops: true,
-                ..Telling::default()
+                ..StoryState::default()
             },
             panes: Panes {
                 tab: run
@@ -390,7 +390,7 @@ impl Component for LessonPage {
             },
             shown: Shown::default(),
             painter: Painter::default(),
-            pointing: Pointing::default(),
+            hover: HoverState::default(),
             news: News::default(),
             attention: Attention::default(),
             course: opening::course(route),
@@ -443,7 +443,7 @@ impl LessonPage {
             Msg::Request(input) => self.request_and_play(ctx, input),
             Msg::Drawn(links) => self.cut_links(ctx, links),
             Msg::Hover(is_on) => {
-                self.pointing.is_on_stage = is_on;
+                self.hover.is_on_stage = is_on;
                 return false;
             }
             Msg::CloseBanner => self.panes.banner = false,
@@ -474,11 +474,11 @@ impl LessonPage {
                 );
             }
             Msg::Prose(..) => return false,
-            Msg::Word(word) if word == self.pointing.word => return false,
-            Msg::Word(word) => self.pointing.word = word,
-            Msg::Point(thing) if thing == self.pointing.pointed => return false,
-            Msg::Point(thing) => self.pointing.pointed = thing,
-            Msg::Mean(groups) => self.pointing.meant = Rc::new(groups),
+            Msg::Word(word) if word == self.hover.word => return false,
+            Msg::Word(word) => self.hover.word = word,
+            Msg::Point(thing) if thing == self.hover.pointed => return false,
+            Msg::Point(thing) => self.hover.pointed = thing,
+            Msg::Mean(groups) => self.hover.meant = Rc::new(groups),
         }
         true
     }
@@ -494,11 +494,11 @@ impl LessonPage {
         self.listen(ctx);
         self.keep_moments();
         // A run that plays needs no digest, which spares the first visit its cost.
-        if self.telling.mode == Mode::Alive && !self.playback.still {
+        if self.story_state.mode == Mode::Alive && !self.playback.still {
             self.play();
         }
         // A shared run that ends at a question opens with it.
-        self.telling.question_seen = self.telling.mode == Mode::Free;
+        self.story_state.question_seen = self.story_state.mode == Mode::Free;
         self.refresh();
         self.fetch_words(ctx);
         if self.reading.more_words {
@@ -533,7 +533,7 @@ impl LessonPage {
         let run = self.run.clone();
         // Drop the old keeper before creating the new one, since it saves its last moment under the same key.
         self.source.keeper = None;
-        let run = run.filter(|_| self.telling.mode != Mode::Alive);
+        let run = run.filter(|_| self.story_state.mode != Mode::Alive);
         self.source.keeper = run.and_then(|run| Keeper::new(self.source.entry.as_deref()?, run));
     }
 }

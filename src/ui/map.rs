@@ -3,8 +3,8 @@
 mod questions;
 
 use super::chunks::Chunk;
+use super::deferred::Deferred;
 use super::icons::{Sign, icon};
-use super::later::Later;
 use super::panels::tasks::{may_go, solved_before};
 use super::panels::tracks::FURTHER;
 use super::place;
@@ -133,7 +133,7 @@ fn one_stage(stage: Stage, lang: Lang) -> Option<Html> {
     Some(html! {
         <li class="map__stage">
             <div><h3>{ name }</h3><p class="quiet">{ note }</p></div>
-            <Later><ul>{ for there.map(|about| tile(about, lang)) }</ul></Later>
+            <Deferred><ul>{ for there.map(|about| tile(about, lang)) }</ul></Deferred>
         </li>
     })
 }

@@ -27,9 +27,11 @@ pub mod chunks;
 #[cfg(target_arch = "wasm32")]
 mod class;
 #[cfg(target_arch = "wasm32")]
-pub mod climax;
-#[cfg(target_arch = "wasm32")]
 pub mod code;
+#[cfg(target_arch = "wasm32")]
+mod copy_button;
+#[cfg(target_arch = "wasm32")]
+pub mod deferred;
 #[cfg(target_arch = "wasm32")]
 pub mod dialog;
 #[cfg(target_arch = "wasm32")]
@@ -49,8 +51,6 @@ pub mod keys;
 #[cfg(target_arch = "wasm32")]
 pub mod lab;
 #[cfg(target_arch = "wasm32")]
-pub mod later;
-#[cfg(target_arch = "wasm32")]
 pub mod lesson_page;
 #[cfg(target_arch = "wasm32")]
 pub mod live;
@@ -66,6 +66,8 @@ pub mod named;
 pub mod notices;
 #[cfg(target_arch = "wasm32")]
 pub mod offline;
+#[cfg(target_arch = "wasm32")]
+pub mod pages;
 #[cfg(target_arch = "wasm32")]
 pub mod panels;
 #[cfg(target_arch = "wasm32")]
@@ -104,6 +106,8 @@ pub mod texts;
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub mod transport;
+#[cfg(target_arch = "wasm32")]
+pub mod violation_card;
 #[cfg(target_arch = "wasm32")]
 mod workshop;
 

@@ -1,6 +1,6 @@
 //! The run loop: how virtual time follows real time while a run plays.
 
-use super::later::Slice;
+use super::deferred::Slice;
 use crate::scene::decimal;
 use crate::session::{Advance, Session};
 use crate::sim::Micros;

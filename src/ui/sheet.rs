@@ -9,7 +9,7 @@ use web_sys::{CssStyleSheet, window};
 use yew::prelude::*;
 
 /// The styles of menus, dialogs and tabs. A page that is not split links to them like the others.
-pub static LATER: &str = concat!(
+pub static DEFERRED_STYLE: &str = concat!(
     include_str!("../../static/inspector.css"),
     include_str!("../../static/menus.css")
 );
@@ -18,7 +18,7 @@ thread_local! {
     static IS_ADOPTED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Adds [`LATER`] to the document, once. Every [`Sheet`] overrides it.
+/// Adds [`DEFERRED_STYLE`] to the document, once. Every [`Sheet`] overrides it.
 pub fn wear(css: &str) {
     if !IS_ADOPTED.replace(true) {
         adopt(css, Array::unshift);

@@ -2,7 +2,7 @@
 
 use super::bar::bar;
 use super::chunks::{self, Chunk, over, use_chunks};
-use super::later::Later;
+use super::deferred::Deferred;
 use super::lesson_page::come_to;
 use super::settings::use_prefs;
 use gloo_events::EventListener;
@@ -81,7 +81,7 @@ pub fn Shell(props: &Props) -> Html {
         <>
             { bar(&prefs, props, &set_help(true), skip) }
             <main ref={content} tabindex="-1" class={props.class.clone()}>
-                <Later>{ props.children.clone() }</Later>
+                <Deferred>{ props.children.clone() }</Deferred>
             </main>
             if *help {
                 <Help on_close={set_help(false)} />

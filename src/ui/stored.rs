@@ -2,7 +2,7 @@
 //!
 //! A link can ask for seconds of work, so its run is replayed in slices, and the reader can stop.
 
-use super::later::{Slice, next_task};
+use super::deferred::{Slice, next_task};
 use super::lesson_page::{LessonPage, OpenedRun, cell};
 use super::moment;
 use super::route::LessonRoute;

@@ -13,7 +13,7 @@ use netsplit::sim::ENGINE_VERSION;
 use netsplit::strings::LabStrings;
 use netsplit::ui::act::Act;
 use netsplit::ui::app::App;
-use netsplit::ui::lab::Lab;
+use netsplit::ui::pages::PageLoader;
 use netsplit::ui::panels::prose::Prose;
 use netsplit::ui::panels::setup::Specs;
 use netsplit::ui::panels::story_column::StoryColumn;
@@ -322,7 +322,7 @@ async fn copied_by_hand<C: yew::BaseComponent>(page: &Mounted<C>, button: &str) 
 }
 
 /// Chooses a file of this text.
-async fn import(tasks: &Mounted<Lab>, text: &str) -> String {
+async fn import(tasks: &Mounted<PageLoader>, text: &str) -> String {
     let choose = Function::new_with_args(
         "input, text",
         "const all = new DataTransfer(); all.items.add(new File([text], 'a.json')); \

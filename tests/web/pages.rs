@@ -11,8 +11,7 @@ use netsplit::session::{Choice, Params, PropertyView, asked_rule};
 use netsplit::strings::LabStrings;
 use netsplit::ui::app::App;
 use netsplit::ui::course::{Chosen, Course};
-use netsplit::ui::lab::Lab;
-use netsplit::ui::lab::pages::{Breaks, Case, case};
+use netsplit::ui::pages::{Breaks, Case, PageLoader, case};
 use netsplit::ui::panels::prose::Prose;
 use netsplit::ui::route::Page;
 use netsplit::ui::store;
@@ -26,7 +25,7 @@ fn text(element: &Element) -> String {
 
 // A teacher makes a course
 
-async fn tick(page: &Mounted<Lab>, selector: &str, on: bool) {
+async fn tick(page: &Mounted<PageLoader>, selector: &str, on: bool) {
     let input = page.one(selector);
     input.unchecked_ref::<HtmlInputElement>().set_checked(on);
     fire(&input, "change").await;
@@ -36,7 +35,7 @@ async fn tick(page: &Mounted<Lab>, selector: &str, on: bool) {
 const RESULT: &str = "[aria-labelledby=teach-result]";
 
 /// The query of the link that the page gives.
-fn query(teach: &Mounted<Lab>) -> String {
+fn query(teach: &Mounted<PageLoader>) -> String {
     let field: HtmlTextAreaElement = teach.one("[data-role=course-link]").unchecked_into();
     let address = field.value();
     let (_, query) = address.split_once("#/course?").expect("a course");
@@ -88,7 +87,7 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     assert!(query(&teach).starts_with("l=raft:two-terms,lost-entry:"));
     drop(teach);
     // On the site another language opens the lab anew; what was chosen is still chosen.
-    let again = Mounted::<Lab>::with(props(Page::Teach, "", Lang::Zh)).await;
+    let again = Mounted::<PageLoader>::with(props(Page::Teach, "", Lang::Zh)).await;
     assert!(query(&again).starts_with("l=raft:two-terms,lost-entry:"));
     assert!(
         again

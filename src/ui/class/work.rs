@@ -8,7 +8,7 @@ use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::lesson_of;
 use crate::ui::chunks::{self, Chunk};
-use crate::ui::later::next_task;
+use crate::ui::deferred::next_task;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
 use std::mem::take;

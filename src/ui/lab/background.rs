@@ -1,7 +1,7 @@
 //! Work in threads of its own, so that the page loses no frame however long it takes.
 
-use super::crew;
 use super::thread::{Part, Thread, Word};
+use super::worker_pool;
 use crate::explore::Budgets;
 use crate::homework::{Grade, Row};
 use crate::i18n::{Lang, Text};
@@ -164,7 +164,9 @@ impl Background {
 
     fn started(task: &Task, on_said: Box<dyn Fn(Said)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
         let _threads = match task {
-            Task::Hunt(hunt) if crew::size(hunt) > 1 => crew::start(hunt, on_said, &on_error)?,
+            Task::Hunt(hunt) if worker_pool::size(hunt) > 1 => {
+                worker_pool::start(hunt, on_said, &on_error)?
+            }
             _ => {
                 let on_word = Box::new(move |word| {
                     if let Word::Said(said) = word {

@@ -24,7 +24,7 @@ const SECONDS_MAX: u32 = 120;
 
 thread_local! {
     /// The rule builder's state for each lesson.
-    static DESKS: PerLesson<Rc<RefCell<Desk>>> = const { PerLesson::new() };
+    static CONTROLLERS: PerLesson<Rc<RefCell<Controller>>> = const { PerLesson::new() };
 }
 
 /// The result of testing the chosen lines.
@@ -39,7 +39,7 @@ enum End {
 
 /// The reader's choices, the running job and its result.
 #[derive(Default)]
-struct Desk {
+struct Controller {
     /// The rule that is shown, by its place.
     shown: usize,
     /// The lines that were chosen of each rule.
@@ -54,7 +54,7 @@ struct Desk {
     tries: u32,
 }
 
-impl Desk {
+impl Controller {
     fn built(&self, rules: &'static [Rule]) -> Option<Built> {
         let rule = rules.get(self.shown)?;
         let chosen = self.chosen.get(self.shown).copied().unwrap_or(0);
@@ -124,7 +124,7 @@ pub enum Msg {
 
 /// The tab.
 pub struct Build {
-    desk: Rc<RefCell<Desk>>,
+    controller: Rc<RefCell<Controller>>,
 }
 
 impl Component for Build {
@@ -133,36 +133,36 @@ impl Component for Build {
 
     fn create(ctx: &Context<Self>) -> Self {
         let Props { lesson, rule, .. } = ctx.props();
-        let desk = DESKS.with(|desks| desks.of(lesson));
+        let controller = CONTROLLERS.with(|controllers| controllers.of(lesson));
         let rules = chunks::entry(lesson).map_or(&[][..], |entry| rules(entry.params));
         {
-            let mut desk = desk.borrow_mut();
-            desk.redraw = Some(ctx.link().callback(|()| Msg::Redraw));
-            desk.chosen.resize(rules.len(), 0);
-            desk.turn_to(rules, rule);
+            let mut controller = controller.borrow_mut();
+            controller.redraw = Some(ctx.link().callback(|()| Msg::Redraw));
+            controller.chosen.resize(rules.len(), 0);
+            controller.turn_to(rules, rule);
         }
-        Self { desk }
+        Self { controller }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let mut desk = self.desk.borrow_mut();
+        let mut controller = self.controller.borrow_mut();
         match msg {
             Msg::Redraw => {}
             Msg::Show(rule) => {
-                desk.forget();
-                desk.shown = rule;
+                controller.forget();
+                controller.shown = rule;
             }
             Msg::Choose(line) => {
-                desk.forget();
-                let shown = desk.shown;
-                if let Some(chosen) = desk.chosen.get_mut(shown) {
+                controller.forget();
+                let shown = controller.shown;
+                if let Some(chosen) = controller.chosen.get_mut(shown) {
                     *chosen ^= 1 << line;
                 }
             }
-            Msg::Try if desk.work.is_some() => desk.forget(),
+            Msg::Try if controller.work.is_some() => controller.forget(),
             Msg::Try => {
-                drop(desk);
-                begin(&self.desk, ctx.props());
+                drop(controller);
+                begin(&self.controller, ctx.props());
             }
         }
         true
@@ -170,7 +170,7 @@ impl Component for Build {
 
     /// The result of an attempt appears below the lines, possibly off screen.
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if core::mem::take(&mut self.desk.borrow_mut().is_new) {
+        if core::mem::take(&mut self.controller.borrow_mut().is_new) {
             come_to(".build__end");
         }
     }
@@ -180,15 +180,15 @@ impl Component for Build {
         let Some(entry) = chunks::entry(props.lesson) else {
             return Html::default();
         };
-        let (rules, desk) = (rules(entry.params), self.desk.borrow());
-        let Some(built) = desk.built(rules) else {
+        let (rules, controller) = (rules(entry.params), self.controller.borrow());
+        let Some(built) = controller.built(rules) else {
             return Html::default();
         };
         let words = LabStrings::of(props.lang);
-        let is_working = desk.work.is_some();
+        let is_working = controller.work.is_some();
         let press = ctx.link().callback(|_: MouseEvent| Msg::Try);
         html! {
-            <div class="build" data-role="build" data-rule={built.rule.id} data-state={state(&desk)}>
+            <div class="build" data-role="build" data-rule={built.rule.id} data-state={state(&controller)}>
                 { choice(ctx, rules, built.rule) }
                 { lines(ctx, built) }
                 <div class="build__press">
@@ -198,9 +198,9 @@ impl Component for Build {
                     { hand_in(props, built) }
                 </div>
                 if is_working {
-                    <p role="status">{ fill(words.build_trying, &[&desk.runs.to_string(), &BUILT_RUNS.to_string()]) }</p>
+                    <p role="status">{ fill(words.build_trying, &[&controller.runs.to_string(), &BUILT_RUNS.to_string()]) }</p>
                 }
-                if let Some(end) = &desk.end {
+                if let Some(end) = &controller.end {
                     { result(props, built, end) }
                 }
             </div>
@@ -221,8 +221,8 @@ fn hand_in(props: &Props, built: Built) -> Html {
 }
 
 /// For tests, which wait for it.
-fn state(desk: &Desk) -> &'static str {
-    match (&desk.work, &desk.end) {
+fn state(controller: &Controller) -> &'static str {
+    match (&controller.work, &controller.end) {
         (Some(_), _) => "working",
         (None, None) => "idle",
         (None, Some(End::Held(_))) => "held",
@@ -376,19 +376,19 @@ fn hunt(entry: &'static Entry, built: Built) -> Option<Hunt> {
 /// One attempt. Its messages are ignored once the next attempt starts or a line changes.
 #[derive(Clone)]
 struct Trial {
-    desk: Rc<RefCell<Desk>>,
+    controller: Rc<RefCell<Controller>>,
     number: u32,
 }
 
 impl Trial {
-    fn tell(&self, change: impl FnOnce(&mut Desk)) {
+    fn tell(&self, change: impl FnOnce(&mut Controller)) {
         let redraw = {
-            let mut desk = self.desk.borrow_mut();
-            if desk.tries != self.number {
+            let mut controller = self.controller.borrow_mut();
+            if controller.tries != self.number {
                 return;
             }
-            change(&mut desk);
-            desk.redraw.clone()
+            change(&mut controller);
+            controller.redraw.clone()
         };
         if let Some(redraw) = redraw {
             redraw.emit(());
@@ -396,27 +396,27 @@ impl Trial {
     }
 
     fn end(&self, end: End) {
-        self.tell(|desk| {
-            desk.work = None;
-            desk.end = Some(end);
-            desk.is_new = true;
+        self.tell(|controller| {
+            controller.work = None;
+            controller.end = Some(end);
+            controller.is_new = true;
         });
     }
 }
 
 /// Begins to try the lines.
-fn begin(desk: &Rc<RefCell<Desk>>, props: &Props) {
+fn begin(controller: &Rc<RefCell<Controller>>, props: &Props) {
     let Some(entry) = chunks::entry(props.lesson) else {
         return;
     };
-    let built = desk.borrow().built(rules(entry.params));
+    let built = controller.borrow().built(rules(entry.params));
     let Some((built, hunt)) = built.and_then(|built| Some((built, hunt(entry, built)?))) else {
         return;
     };
-    desk.borrow_mut().forget();
+    controller.borrow_mut().forget();
     let trial = Trial {
-        desk: desk.clone(),
-        number: desk.borrow().tries,
+        controller: controller.clone(),
+        number: controller.borrow().tries,
     };
     let title = props
         .prose
@@ -425,7 +425,9 @@ fn begin(desk: &Rc<RefCell<Desk>>, props: &Props) {
     let background = Background::start(
         &Task::Hunt(hunt),
         move |said| match said {
-            Said::Hunting(HuntProgress::Random(runs, _)) => trial.tell(|desk| desk.runs = runs),
+            Said::Hunting(HuntProgress::Random(runs, _)) => {
+                trial.tell(|controller| controller.runs = runs)
+            }
             Said::Hunted(Some(report)) => trial.end(match report.end {
                 HuntEnd::Found(find) => End::Broke(report.runs, find),
                 HuntEnd::Nothing | HuntEnd::BrokenAlready => {
@@ -439,10 +441,10 @@ fn begin(desk: &Rc<RefCell<Desk>>, props: &Props) {
         },
         move || lost.end(End::NoThread),
     );
-    let mut desk = desk.borrow_mut();
+    let mut controller = controller.borrow_mut();
     match background {
-        Some(background) => desk.work = Some(background),
-        None => desk.end = Some(End::NoThread),
+        Some(background) => controller.work = Some(background),
+        None => controller.end = Some(End::NoThread),
     }
 }
 

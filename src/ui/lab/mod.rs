@@ -3,22 +3,19 @@
 
 pub mod background;
 mod build;
-mod crew;
 mod kept;
 mod measure;
-pub mod pages;
 mod room;
 mod search;
 pub(super) mod thread;
 mod worker;
+mod worker_pool;
 
 pub use room::Lab;
 
 use super::chunks::{self, Chunk};
 use super::panels::prose::Prose;
-use super::route::Page;
-use super::sheet::LATER;
-use crate::homework::query::{decoded, value};
+use super::sheet::DEFERRED_STYLE;
 use crate::i18n::Lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, Properties};
@@ -35,7 +32,7 @@ pub struct LabParts {
 
 /// The lab's chunk.
 pub static PARTS: LabParts = LabParts {
-    style: LATER,
+    style: DEFERRED_STYLE,
     panel: room::panel,
     listen: worker::listen,
 };
@@ -59,8 +56,6 @@ pub enum Panel {
     Search,
     /// The rule builder; `detail` names the initial rule. Emits the titles of the tasks solved with it.
     Build,
-    /// A non-lesson page; `detail` is the rest of its URL.
-    Page(Page),
 }
 
 /// The lab's properties.
@@ -68,12 +63,11 @@ pub enum Panel {
 pub struct Props {
     /// The panel to show.
     pub panel: Panel,
-    /// The lesson; empty where the panel is about all of them.
-    #[prop_or_default]
+    /// The lesson.
     pub lesson: &'static str,
     /// The reader's language.
     pub lang: Lang,
-    /// The rest of the URL.
+    /// What the panel begins with; see each panel.
     #[prop_or_default]
     pub detail: AttrValue,
     /// The lesson's prose, where the panel shows some of it.
@@ -96,31 +90,7 @@ pub struct Props {
 impl Props {
     /// The chunks that the panel is drawn from.
     fn chunks(&self) -> Vec<Chunk> {
-        let detail = self.detail.split('/').next().unwrap_or_default();
-        let of_one = match self.panel {
-            Panel::Measure | Panel::Search | Panel::Build => Some(self.lesson),
-            // The list of guides asks nothing of a lesson, and a comparison only how its own are opened.
-            Panel::Page(Page::Guide) if detail.is_empty() => Some(""),
-            Panel::Page(Page::Compare | Page::History) => Some(""),
-            Panel::Page(Page::Guide | Page::Broken) => chunks::known_id(detail),
-            Panel::Page(Page::Tasks | Page::Teach | Page::Course) => None,
-        };
-        let is_of_course = matches!(self.panel, Panel::Page(Page::Tasks | Page::Course));
-        let course = decoded(value(&self.detail, "l").unwrap_or_default()).unwrap_or_default();
-        let is_taken = |id| {
-            course
-                .split(';')
-                .any(|part| part.split(':').next() == Some(id))
-        };
-        let lessons = chunks::ids().filter(|id| match of_one {
-            Some(one) => one == *id,
-            None => !is_of_course || course.is_empty() || is_taken(*id),
-        });
-        let lessons = lessons.map(Chunk::Whole);
-        let drawn = match self.panel {
-            Panel::Page(_) => Chunk::Pages,
-            Panel::Measure | Panel::Search | Panel::Build => Chunk::Lab,
-        };
-        core::iter::once(drawn).chain(lessons).collect()
+        let lesson = chunks::known_id(self.lesson).map(Chunk::Whole);
+        core::iter::once(Chunk::Lab).chain(lesson).collect()
     }
 }

@@ -13,12 +13,7 @@ pub fn Lab(props: &Props) -> Html {
     if let Some(coming) = use_chunks(&props.chunks()) {
         return coming;
     }
-    match props.panel {
-        Panel::Page(page) => chunks::pages().map_or_else(Html::default, |pages| {
-            (pages.page)(page, &props.detail, props.lang)
-        }),
-        _ => chunks::lab().map_or_else(Html::default, |lab| (lab.panel)(props)),
-    }
+    chunks::lab().map_or_else(Html::default, |lab| (lab.panel)(props))
 }
 
 /// Renders the panel; all its dependencies have loaded.
@@ -35,7 +30,5 @@ pub(super) fn panel(props: &Props) -> Html {
             }
         }),
         Panel::Measure => html! { <Measure {lesson} {lang} /> },
-        // Those are a chunk of their own.
-        Panel::Page(_) => Html::default(),
     }
 }

@@ -48,15 +48,15 @@ impl LessonPage {
     fn perform(&mut self, ctx: &Context<Self>, act: Act) {
         match act {
             Act::TogglePlay if self.is_playing() => self.pause(),
-            Act::TogglePlay if self.telling.mode == Mode::Alive => self.play(),
+            Act::TogglePlay if self.story_state.mode == Mode::Alive => self.play(),
             Act::TogglePlay => self.explore(),
             Act::Answer(option) if !self.can_answer(option) => {}
             // A frame has room for the stage alone.
             Act::Presenter | Act::Inside if ctx.props().route.embed => {}
-            // With a clicker alone, a question to the hall is answered, and then left behind.
+            // With a clicker alone, a question to the audience is answered, and then left behind.
             Act::Continue | Act::Onward
                 if self.panes.presenter
-                    && self.telling.question_seen
+                    && self.story_state.question_seen
                     && self.can_answer(NO_OPTION) =>
             {
                 self.move_to(Act::Answer(NO_OPTION));
@@ -121,7 +121,7 @@ impl LessonPage {
     }
 
     fn play_on(&mut self) {
-        if !self.is_playing() && self.shown.climax.is_none() && self.shown.prediction.is_none() {
+        if !self.is_playing() && self.shown.violation.is_none() && self.shown.prediction.is_none() {
             self.explore();
         }
     }
@@ -130,8 +130,8 @@ impl LessonPage {
     fn option_of(&self, thing: Thing) -> Option<usize> {
         let Thing::Node(id) = thing else { return None };
         let question = self.shown.prediction.as_ref();
-        let question =
-            question.filter(|question| self.telling.question_seen && question.answer.is_none())?;
+        let question = question
+            .filter(|question| self.story_state.question_seen && question.answer.is_none())?;
         let (_, name) = self.shown.named.get(id.index())?;
         question
             .options
@@ -144,7 +144,7 @@ impl LessonPage {
         if let Some(asked) = self.panes.why.last().filter(|row| row.words.is_empty()) {
             self.why(Some(asked.id));
         }
-        if self.telling.stuck.as_ref().is_some_and(Vec::is_empty) {
+        if self.story_state.stuck.as_ref().is_some_and(Vec::is_empty) {
             self.find_repairs();
         }
         self.refresh();
@@ -177,7 +177,7 @@ impl LessonPage {
         let Some(run) = self.run.clone() else { return };
         if !matches!(act, Act::Questions(_) | Act::Stops(_) | Act::NameBranch(..)) {
             self.playback.stop();
-            self.telling.turned = None;
+            self.story_state.turned = None;
         }
         if !matches!(
             act,
@@ -198,17 +198,17 @@ impl LessonPage {
                 Act::SeekTime(at) => run.seek_time(at),
                 Act::Answer(option) => {
                     run.answer(option);
-                    self.telling.question_seen = true;
+                    self.story_state.question_seen = true;
                     self.attention.come = Some(".predict [role=status]");
                     self.attention.focus = Some(".predict__go");
                 }
                 Act::Questions(on) => {
                     run.set_questions(on);
-                    self.telling.questions = on;
+                    self.story_state.questions = on;
                 }
                 Act::Stops(on) => {
                     run.set_violation_stops(on);
-                    self.telling.stops = on;
+                    self.story_state.stops = on;
                 }
                 Act::Branch(id) => {
                     run.switch_branch(id);
@@ -311,7 +311,7 @@ impl LessonPage {
     /// Closes the overlay, and resumes the run if the overlay paused it.
     pub(super) fn close(&mut self) {
         self.panes.open = None;
-        self.pointing.meant = Rc::default();
+        self.hover.meant = Rc::default();
         if self.playback.motion == Motion::Waits {
             self.play();
         }
@@ -362,15 +362,15 @@ impl LessonPage {
     fn change_run(&mut self, ctx: &Context<Self>, run: RunCell, own: bool) {
         {
             let mut run = run.borrow_mut();
-            run.set_questions(self.telling.questions);
-            run.set_violation_stops(self.telling.stops);
+            run.set_questions(self.story_state.questions);
+            run.set_violation_stops(self.story_state.stops);
         }
         self.end_contrast(ctx);
         let was_own = core::mem::replace(&mut self.source.own, own);
         // Nothing of the reader's is in a run that played by itself, or in a story that was only watched to its end.
         let is_told =
-            self.telling.turned.take() == Some(self.shown.story.len()) && !self.source.acted;
-        let is_spent = self.telling.mode == Mode::Alive || is_told;
+            self.story_state.turned.take() == Some(self.shown.story.len()) && !self.source.acted;
+        let is_spent = self.story_state.mode == Mode::Alive || is_told;
         self.source.acted = is_set_up(&run);
         self.source.given = Given::of(Some(&run).filter(|_| !own), false);
         let left = self.run.replace(run);
@@ -383,7 +383,7 @@ impl LessonPage {
         self.panes.open = None;
         self.playback.until = None;
         self.leave_drive();
-        self.telling.mode = Mode::Story;
+        self.story_state.mode = Mode::Story;
         self.why(None);
         self.pause();
         if let Some(left) = left {

@@ -56,7 +56,7 @@ impl LessonPage {
         self.playback.speed_milli = self.playback.usual_milli.max(least);
         self.playback.until = Some((end.step, end.now));
         let (card, end) = (without.card, end.now);
-        self.telling.contrast = Some(Contrast {
+        self.story_state.contrast = Some(Contrast {
             card,
             outcomes,
             end,
@@ -70,7 +70,7 @@ impl LessonPage {
 
     /// Goes back to the story's run. Gives whether a replay was shown.
     pub(super) fn end_contrast(&mut self, ctx: &Context<Self>) -> bool {
-        let Some(contrast) = self.telling.contrast.take() else {
+        let Some(contrast) = self.story_state.contrast.take() else {
             return false;
         };
         (self.source.own, self.playback.speed_milli) = contrast.was;
@@ -90,7 +90,7 @@ impl LessonPage {
 
     /// Both outcomes. That of the replay is told when the replay has come to it.
     pub(super) fn outcomes(&self) -> Option<Html> {
-        let (contrast, lang) = (self.telling.contrast.as_ref()?, self.lang());
+        let (contrast, lang) = (self.story_state.contrast.as_ref()?, self.lang());
         let has_ended = self.shown.status.as_ref()?.now >= contrast.end;
         let [with, without] = contrast
             .outcomes

@@ -8,9 +8,9 @@ use crate::sim::{Input, Micros};
 use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks::{self, Chunk, Coming};
+use crate::ui::deferred::Deferred;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::later::Later;
 use crate::ui::menus::Toolbar;
 use crate::ui::panels::chart::Props as Charted;
 use crate::ui::panels::story_column::{STORY_TAB, parts};
@@ -28,7 +28,7 @@ const STEPS_SEEN_MAX: u32 = 60;
 impl LessonPage {
     /// Whether the reader has left the story. The dock then has steps and speed; otherwise the bar's menu has.
     pub(super) fn is_free(&self) -> bool {
-        self.telling.mode == Mode::Free || self.panes.tab != STORY_TAB
+        self.story_state.mode == Mode::Free || self.panes.tab != STORY_TAB
     }
 
     /// What the lesson's name in the bar opens: its stories, the cards of this one, and on a phone the parts.
@@ -80,8 +80,8 @@ impl LessonPage {
                     </button>
                 </div>
                 <div data-stays="">{ steps.map(|status| self.steps(status)) }</div>
-                { check("story__ask", self.telling.questions, strings.predict_ask, Act::Questions) }
-                { check("story__stops", self.telling.stops, strings.climax_stop, Act::Stops) }
+                { check("story__ask", self.story_state.questions, strings.predict_ask, Act::Questions) }
+                { check("story__stops", self.story_state.stops, strings.violation_stop, Act::Stops) }
             </>
         }
     }
@@ -98,11 +98,11 @@ impl LessonPage {
             <div class="lesson__strip">
                 { self.outcomes() }
                 { self.chart(ctx) }
-                <Later>
+                <Deferred>
                     <Timeline status={status.clone()} marks={shown.marks.clone()} branches={shown.branches.clone()}
                         lanes={links.lanes.clone()} revision={shown.revision} actors={shown.actors.clone()}
                         since={self.story_since(status)} zooms={self.is_free()} on_act={&links.act} />
-                </Later>
+                </Deferred>
             </div>
         }
     }
@@ -132,8 +132,9 @@ impl LessonPage {
 
     pub(super) fn dock(&self, status: &Status) -> Html {
         let (lang, links) = (self.lang(), &self.links);
-        let can_repeat =
-            self.telling.mode == Mode::Story && self.telling.contrast.is_none() && !self.is_free();
+        let can_repeat = self.story_state.mode == Mode::Story
+            && self.story_state.contrast.is_none()
+            && !self.is_free();
         let face = html! { <>{ icon(Sign::Fault) }<span>{ BREAK.get(lang) }</span></> };
         // Where nothing is left to happen, a request is the way on.
         let request = if self.is_free() && status.next_at.is_none() {

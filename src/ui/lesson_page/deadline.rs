@@ -1,4 +1,4 @@
-//! The climax of an *eventually* property. No step violates one, so it comes where the search stopped waiting.
+//! The violation card of an *eventually* property. No step violates one, so it comes where the search stopped waiting.
 
 use super::LessonPage;
 use crate::checks::{Kind, Verdict};
@@ -6,8 +6,8 @@ use crate::i18n::fill;
 use crate::session::{MarkKind, Session};
 use crate::sim::Micros;
 use crate::strings::Strings;
-use crate::ui::climax::Climax;
 use crate::ui::route::LessonRoute;
+use crate::ui::violation_card::Violation;
 use std::rc::Rc;
 
 /// The end of a run that is known to miss an *eventually* property.
@@ -45,12 +45,12 @@ impl LessonPage {
     /// The time of the deadline, while it applies: on its own branch, and unless the reader wants no stops.
     pub(super) fn deadline_at(&self, run: &dyn Session) -> Option<Micros> {
         let deadline = self.source.deadline.as_ref()?;
-        let applies = self.telling.stops && current_branch(run) == Some(deadline.branch);
+        let applies = self.story_state.stops && current_branch(run) == Some(deadline.branch);
         applies.then_some(deadline.at)
     }
 
-    /// The climax, if the run is at its deadline and the property is still pending.
-    pub(super) fn overdue(&self, run: &dyn Session) -> Option<Climax> {
+    /// The violation, if the run is at its deadline and the property is still pending.
+    pub(super) fn overdue(&self, run: &dyn Session) -> Option<Violation> {
         let at = self.deadline_at(run).filter(|at| *at == run.status().now)?;
         let (wanted, lang) = (
             self.source.deadline.as_ref()?.property.as_deref(),
@@ -61,8 +61,8 @@ impl LessonPage {
                 && matches!(property.verdict, Verdict::Pending)
                 && wanted.is_none_or(|id| id == property.id)
         })?;
-        Some(Climax {
-            name: Climax::headline(&property, lang),
+        Some(Violation {
+            name: Violation::headline(&property, lang),
             sentence: fill(
                 Strings::of(lang).overdue,
                 &[&at.to_string(), property.claim.get(lang)],

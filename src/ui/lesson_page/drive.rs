@@ -32,16 +32,16 @@ impl LessonPage {
             .status
             .as_ref()
             .is_some_and(|status| status.next_at.is_none());
-        match &self.telling.drive {
-            _ if self.telling.mode == Mode::Alive => Way::Alive,
+        match &self.story_state.drive {
+            _ if self.story_state.mode == Mode::Alive => Way::Alive,
             Some(drive) if self.is_playing() => Way::Driven(drive.haste()),
             _ if self.is_playing() => Way::Plays,
-            _ if self.is_asked() => Way::Asks(self.telling.question_seen),
-            _ => match &self.telling.stuck {
+            _ if self.is_asked() => Way::Asks(self.story_state.question_seen),
+            _ => match &self.story_state.stuck {
                 Some(repairs) => Way::Stuck(!repairs.is_empty()),
                 None if is_idle
-                    && self.telling.mode == Mode::Free
-                    && self.telling.turned.is_none() =>
+                    && self.story_state.mode == Mode::Free
+                    && self.story_state.turned.is_none() =>
                 {
                     Way::Played
                 }
@@ -59,7 +59,7 @@ impl LessonPage {
     /// The place of the card that the run stands at, to the step and the microsecond.
     pub(super) fn card_here(&self) -> Option<usize> {
         let status = self.shown.status.as_ref().filter(|_| !self.is_playing())?;
-        let is_told = self.telling.mode != Mode::Alive && self.telling.contrast.is_none();
+        let is_told = self.story_state.mode != Mode::Alive && self.story_state.contrast.is_none();
         let is_told = is_told && self.watched().is_none() && self.said().is_none();
         let is_here = |step: &crate::session::StoryView| {
             is_told && step.reached == Some((status.step, status.now))
@@ -69,7 +69,7 @@ impl LessonPage {
 
     /// The place of the card that the story is on its way to, unless a question holds it back.
     pub(super) fn card_coming(&self) -> Option<usize> {
-        let drive = self.telling.drive.as_ref();
+        let drive = self.story_state.drive.as_ref();
         drive
             .filter(|drive| !drive.asks() && self.shown.prediction.is_none())?
             .step()
@@ -78,17 +78,19 @@ impl LessonPage {
     /// The place of the card whose numbers are on the stage. They are there only while the card can be read.
     pub(super) fn card_on_stage(&self) -> Option<usize> {
         let is_covered =
-            self.panes.tab != STORY_TAB || self.panes.inside || self.shown.climax.is_some();
-        let card = match self.telling.drive {
+            self.panes.tab != STORY_TAB || self.panes.inside || self.shown.violation.is_some();
+        let card = match self.story_state.drive {
             Some(_) => self.card_coming(),
             None => self.card_here(),
         };
-        card.filter(|card| !is_covered && self.telling.turned.is_none_or(|turned| turned == *card))
+        card.filter(|card| {
+            !is_covered && self.story_state.turned.is_none_or(|turned| turned == *card)
+        })
     }
 
     /// Puts the question that waits in the card's place.
     pub(super) fn show_question(&mut self) {
-        (self.telling.question_seen, self.panes.inside) = (true, false);
+        (self.story_state.question_seen, self.panes.inside) = (true, false);
         self.attention.come = Some(QUESTION);
     }
 
@@ -107,7 +109,7 @@ impl LessonPage {
                     Some((step, _)) => self.go_to_card(ctx, step),
                     None => self.act(ctx, Act::Pause),
                 }
-                self.telling.turned = Some(card);
+                self.story_state.turned = Some(card);
                 (self.panes.tab, self.panes.inside) = (STORY_TAB, false);
             }
             Ask::Again => {
@@ -124,7 +126,7 @@ impl LessonPage {
 
     /// Advances the story to its next step. A question that waits is shown first, and skipped the next time.
     pub(super) fn continue_story(&mut self) {
-        match self.is_asked() && !self.telling.question_seen {
+        match self.is_asked() && !self.story_state.question_seen {
             true => self.show_question(),
             false => self.drive_on(),
         }
@@ -136,24 +138,24 @@ impl LessonPage {
             // The question has the focus and is about to disappear.
             self.attention.come = Some(ONWARD);
         }
-        self.telling.mode = Mode::Story;
+        self.story_state.mode = Mode::Story;
         run.borrow_mut().pass_question();
         let run = run.borrow();
         // Only the drive itself knows what it has already done.
         let goes_on = |drive: &Drive| !drive.is_to_event() && !drive.is_there(&**run);
-        let under_way = self.telling.drive.take().filter(goes_on);
-        self.telling.drive = under_way.or_else(|| Drive::begin(&**run));
+        let under_way = self.story_state.drive.take().filter(goes_on);
+        self.story_state.drive = under_way.or_else(|| Drive::begin(&**run));
         drop(run);
-        self.telling.stuck = None;
-        self.telling.turned = self
-            .telling
+        self.story_state.stuck = None;
+        self.story_state.turned = self
+            .story_state
             .drive
             .is_none()
             .then_some(self.shown.story.len());
         // A reader who continues here no longer needs the previous run.
         self.news.notices.retain(|notice| notice.offer.is_none());
         self.refresh();
-        if self.telling.drive.is_some() {
+        if self.story_state.drive.is_some() {
             self.play();
         } else {
             self.attention.come = Some(END);
@@ -164,12 +166,12 @@ impl LessonPage {
     pub(super) fn find_repairs(&mut self) {
         let both = chunks::tools().zip(self.run.as_ref());
         let repairs = both.map(|(tools, run)| (tools.repairs)(&**run.borrow()));
-        self.telling.stuck = Some(repairs.unwrap_or_default());
+        self.story_state.stuck = Some(repairs.unwrap_or_default());
     }
 
     /// Repairs the faults that block the story, then continues it.
     pub(super) fn repair(&mut self) {
-        let repairs = self.telling.stuck.take().unwrap_or_default();
+        let repairs = self.story_state.stuck.take().unwrap_or_default();
         self.inject(&repairs);
         self.continue_story();
     }
@@ -177,8 +179,12 @@ impl LessonPage {
     /// Plays to the next interesting event. If called again on the way, jumps straight to it.
     pub(super) fn next_event(&mut self) {
         let Some(run) = self.run.clone() else { return };
-        let is_on_the_way =
-            self.is_playing() && self.telling.drive.as_ref().is_some_and(Drive::is_to_event);
+        let is_on_the_way = self.is_playing()
+            && self
+                .story_state
+                .drive
+                .as_ref()
+                .is_some_and(Drive::is_to_event);
         self.leave_drive();
         run.borrow_mut().pass_question();
         if is_on_the_way {
@@ -186,8 +192,8 @@ impl LessonPage {
             self.pause();
             return;
         }
-        self.telling.drive = Drive::to_event(&**run.borrow());
-        if self.telling.drive.is_some() {
+        self.story_state.drive = Drive::to_event(&**run.borrow());
+        if self.story_state.drive.is_some() {
             self.playback.pace.stop();
             self.play();
         } else {
@@ -209,7 +215,7 @@ impl LessonPage {
 
     /// Plays at the reader's own speed.
     pub(super) fn explore(&mut self) {
-        self.telling.mode = Mode::Free;
+        self.story_state.mode = Mode::Free;
         self.leave_drive();
         self.play();
     }
@@ -221,7 +227,7 @@ impl LessonPage {
         }
         // The focused element disappears with the question.
         self.attention.come = Some(ONWARD);
-        if self.telling.mode != Mode::Free {
+        if self.story_state.mode != Mode::Free {
             self.continue_story();
         } else {
             self.refresh();
@@ -231,13 +237,13 @@ impl LessonPage {
 
     /// Goes on with the story, or with the run if the reader plays it.
     pub(super) fn go_on(&mut self) {
-        if self.shown.climax.is_some() {
+        if self.shown.violation.is_some() {
             // The focused element likewise disappears with the violation card.
             self.attention.come = Some(ONWARD);
         }
         let has_more =
-            !self.is_over() || self.shown.climax.is_none() && self.telling.turned.is_none();
-        match self.telling.mode != Mode::Free && has_more {
+            !self.is_over() || self.shown.violation.is_none() && self.story_state.turned.is_none();
+        match self.story_state.mode != Mode::Free && has_more {
             true => self.continue_story(),
             false => self.play(),
         }
@@ -245,7 +251,7 @@ impl LessonPage {
 
     /// Handles the continue key, whose effect depends on the current state.
     pub(super) fn onward(&mut self, ctx: &Context<Self>) {
-        let act = match self.telling.mode != Mode::Free && !self.is_playing() {
+        let act = match self.story_state.mode != Mode::Free && !self.is_playing() {
             true => Act::GoOn,
             false => Act::TogglePlay,
         };
@@ -267,14 +273,15 @@ impl LessonPage {
             .iter()
             .filter_map(|step| step.reached)
             .rev();
-        let is_beyond = self.telling.turned == Some(self.shown.story.len());
-        let has_left = is_beyond || self.telling.drive.is_some() || self.telling.question_seen;
+        let is_beyond = self.story_state.turned == Some(self.shown.story.len());
+        let has_left =
+            is_beyond || self.story_state.drive.is_some() || self.story_state.question_seen;
         Some(reached.nth(usize::from(!has_left))?.0)
     }
 
     fn go_to_card(&mut self, ctx: &Context<Self>, step: u32) {
         self.act(ctx, Act::Seek(step));
-        self.telling.question_seen = false;
+        self.story_state.question_seen = false;
     }
 
     /// Whether the story has come to its end.
@@ -285,13 +292,13 @@ impl LessonPage {
 
     /// The story drives no more.
     pub(super) fn leave_drive(&mut self) {
-        (self.telling.drive, self.telling.stuck) = (None, None);
+        (self.story_state.drive, self.story_state.stuck) = (None, None);
     }
 
     /// Handles an intervention in the world: the story's lookahead may no longer hold, and a question may come up.
     pub(super) fn world_changed(&mut self) {
-        self.telling.stuck = None;
-        if let Some(drive) = &mut self.telling.drive {
+        self.story_state.stuck = None;
+        if let Some(drive) = &mut self.story_state.drive {
             drive.look_again();
         }
         let waits = self
@@ -303,21 +310,21 @@ impl LessonPage {
             self.pause();
             self.tell_question();
         }
-        self.telling.turned = None;
+        self.story_state.turned = None;
         let broken = self
             .run
             .as_ref()
             .is_some_and(|run| run.borrow().just_broken().is_some());
-        if broken && self.telling.stops {
+        if broken && self.story_state.stops {
             self.pause();
-            self.tell_climax();
+            self.announce_violation();
         }
     }
 
     /// Announces the property that has just been violated. The stage shows it too.
-    pub(super) fn tell_climax(&mut self) {
-        if let Some(climax) = &self.shown.climax {
-            self.news.live = climax.sentence.clone();
+    pub(super) fn announce_violation(&mut self) {
+        if let Some(violation) = &self.shown.violation {
+            self.news.live = violation.sentence.clone();
             self.attention.come = Some(".climax");
             self.panes.banner = false;
         }
@@ -336,7 +343,7 @@ impl LessonPage {
     /// One frame of the drive; true when it ended.
     pub(super) fn driven(&mut self, ctx: &Context<Self>, run: &RunCell, frame_ms: f64) -> bool {
         let real_us = self.playback.pace.real_us(frame_ms);
-        let Some(drive) = &mut self.telling.drive else {
+        let Some(drive) = &mut self.story_state.drive else {
             return true;
         };
         let driven = drive.frame(&mut **run.borrow_mut(), real_us);
@@ -344,13 +351,13 @@ impl LessonPage {
             return false;
         }
         if drive.is_there(&**run.borrow()) {
-            self.telling.drive = None;
+            self.story_state.drive = None;
         }
         self.pause();
         match driven {
             Driven::Going | Driven::Arrived => {}
             Driven::Question => self.tell_question(),
-            Driven::Violation => self.tell_climax(),
+            Driven::Violation => self.announce_violation(),
             Driven::Stuck => {
                 self.leave_drive();
                 self.find_repairs();

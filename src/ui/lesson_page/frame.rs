@@ -2,7 +2,7 @@
 //! site. Part of the tools chunk.
 
 use super::LessonPage;
-use super::hall::STYLE;
+use super::presenter::STYLE;
 use crate::sim::digest_hex;
 use crate::ui::act::Act;
 use crate::ui::icons::{Sign, icon};
@@ -55,7 +55,7 @@ impl LessonPage {
         let is_over = status.is_none_or(|status| status.at_limit || status.next_at.is_none());
         let (act, sign, name) = match self.way() {
             Way::Plays | Way::Driven(_) => (Act::Pause, Sign::Pause, strings.pause),
-            _ if self.is_own() && !self.is_over() && self.telling.stuck.is_none() => {
+            _ if self.is_own() && !self.is_over() && self.story_state.stuck.is_none() => {
                 (Act::Continue, Sign::Play, strings.play)
             }
             _ if self.is_own() => (Act::Rerun, Sign::Restart, strings.restart),
@@ -71,9 +71,9 @@ impl LessonPage {
 
     /// The violated property, or else the sharer's note or the story's text.
     fn frame_caption(&self) -> Html {
-        match &self.shown.climax {
-            Some(climax) => html! {
-                <span class="frame__broken" role="status"><strong>{ &climax.name }</strong>{ " " }{ &climax.sentence }</span>
+        match &self.shown.violation {
+            Some(violation) => html! {
+                <span class="frame__broken" role="status"><strong>{ &violation.name }</strong>{ " " }{ &violation.sentence }</span>
             },
             None => self.line(),
         }

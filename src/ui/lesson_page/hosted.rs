@@ -7,10 +7,10 @@ use crate::session::{EventKind, EventRow, PropertyView, Status};
 use crate::sim::{Micros, digest_hex};
 use crate::ui::act::Act;
 use crate::ui::chunks::Chunk;
-use crate::ui::climax::Climax;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::live::Live;
 use crate::ui::notices::notices;
+use crate::ui::violation_card::Violation;
 use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -71,7 +71,7 @@ pub(in crate::ui) fn first_broken(properties: &[PropertyView]) -> Option<(&'stat
 struct Workshop {
     opening: Cell<Option<Opening>>,
     /// The violation at which the run stood when it was opened, with its step.
-    ending: OnceCell<(u32, Climax)>,
+    ending: OnceCell<(u32, Violation)>,
     on_moment: Callback<Moment>,
 }
 
@@ -92,7 +92,7 @@ impl Hosting for Workshop {
         if let Some(opening) = self.opening.take() {
             page.refresh();
             let step = page.shown.status.as_ref().map(|status| status.step);
-            if let Some(ending) = step.zip(page.shown.climax.clone()) {
+            if let Some(ending) = step.zip(page.shown.violation.clone()) {
                 self.ending.get_or_init(|| ending);
             }
             page.open_hosted(ctx, opening);
@@ -103,9 +103,9 @@ impl Hosting for Workshop {
             _ => {}
         }
         let has_changed = page.handle(ctx, msg);
-        if let Some((_, climax)) = self.ending.get() {
+        if let Some((_, violation)) = self.ending.get() {
             // The strip has no room for every node.
-            page.shown.actors = climax.guilty.clone();
+            page.shown.actors = violation.guilty.clone();
         }
         if page.shown.revision != revision {
             self.on_moment.emit(page.moment());
@@ -141,13 +141,13 @@ impl Hosting for Workshop {
 
 impl LessonPage {
     fn open_hosted(&mut self, ctx: &Context<Self>, opening: Opening) {
-        (self.telling.mode, self.panes.inside) = (Mode::Free, false);
+        (self.story_state.mode, self.panes.inside) = (Mode::Free, false);
         self.panes.coach &= opening == Opening::Plays;
         let Some(status) = self.shown.status.clone() else {
             return;
         };
         match opening {
-            Opening::Plays if self.shown.climax.is_none() => self.play(),
+            Opening::Plays if self.shown.violation.is_none() => self.play(),
             Opening::Replays if !self.playback.still && status.now > Micros::ZERO => {
                 // Silence is skipped, so few steps take little time however far apart they are.
                 let busy_ms = status.now.as_ms().min(u64::from(status.step) * 8);
@@ -167,7 +167,7 @@ impl LessonPage {
         let Some(run) = self
             .run
             .as_ref()
-            .filter(|_| self.is_playing() && self.telling.drive.is_none())
+            .filter(|_| self.is_playing() && self.story_state.drive.is_none())
         else {
             return;
         };
@@ -205,16 +205,16 @@ impl LessonPage {
         }
     }
 
-    fn hosted_dock(&self, status: &Status, ending: Option<&(u32, Climax)>) -> Html {
+    fn hosted_dock(&self, status: &Status, ending: Option<&(u32, Violation)>) -> Html {
         let (strings, act) = (self.prefs.strings(), &self.links.act);
         let here = self
             .shown
-            .climax
+            .violation
             .as_ref()
-            .map(|climax| (status.step, climax.record));
+            .map(|violation| (status.step, violation.record));
         let ahead = ending.filter(|_| self.shown.branches.len() == 1);
         let why = here
-            .or(ahead.map(|(step, climax)| (*step, climax.record)))
+            .or(ahead.map(|(step, violation)| (*step, violation.record)))
             .map(|(step, record)| {
                 let act = act.clone();
                 move |_: MouseEvent| {

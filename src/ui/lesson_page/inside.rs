@@ -7,7 +7,7 @@ use crate::session::Status;
 use crate::sim::Micros;
 use crate::ui::act::{EventQuery, Window};
 use crate::ui::panels::history::{FAULTS_MAX, OPERATIONS_MAX};
-use crate::ui::panels::inspector::{Props, Queries, Telling};
+use crate::ui::panels::inspector::{Describe, Props, Queries};
 use crate::ui::panels::{PANELS, Panels};
 use crate::ui::route::Route;
 use yew::prelude::*;
@@ -127,7 +127,7 @@ fn queries(run: &RunCell, lang: Lang) -> Queries {
             lines.iter().map(|line| line.variant_name()).collect()
         }),
         link: Callback::from(move |()| link.borrow().link().ok()),
-        tell: Callback::from(move |tell: Telling| tell(&**told.borrow(), lang)),
+        tell: Callback::from(move |tell: Describe| tell(&**told.borrow(), lang)),
         history: Callback::from(move |()| {
             let run = history.borrow();
             let operations = run.history(OPERATIONS_MAX, lang);

@@ -13,7 +13,7 @@ impl LessonPage {
         match ended {
             Advance::Question => self.tell_question(),
             Advance::Limit => self.notify(Tone::Info, strings.at_limit.to_owned()),
-            Advance::Violation => self.tell_climax(),
+            Advance::Violation => self.announce_violation(),
             Advance::Reached | Advance::Budget | Advance::Story => {
                 self.notify(Tone::Info, strings.nothing_left.to_owned());
             }
@@ -23,7 +23,7 @@ impl LessonPage {
     pub(super) fn tell_question(&mut self) {
         self.news.live = self.prefs.strings().question_waits.into();
         // A question that comes with a card waits until the card has been read.
-        if self.telling.mode == Mode::Free || self.card_here().is_none() {
+        if self.story_state.mode == Mode::Free || self.card_here().is_none() {
             self.show_question();
         }
     }

@@ -218,7 +218,7 @@ impl LessonPage {
     /// run keeps it. Returns true if there is nothing more to do, because the first story card is shown from the
     /// start and has yet to be read.
     pub(super) fn end_opening(&mut self, ctx: &Context<Self>, act: &Act) -> bool {
-        if self.telling.mode != Mode::Alive {
+        if self.story_state.mode != Mode::Alive {
             return false;
         }
         match act {
@@ -229,7 +229,7 @@ impl LessonPage {
             _ => {}
         }
         let begins = matches!(act, Act::Continue | Act::GoOn | Act::Onward)
-            && self.telling.mode != Mode::Alive;
+            && self.story_state.mode != Mode::Alive;
         let is_there = begins && self.shown.story.iter().any(|step| step.reached.is_some());
         if is_there {
             self.attention.come = Some(".story__onward");
@@ -239,11 +239,11 @@ impl LessonPage {
 
     /// The living run is the reader's from here on.
     fn keep_living(&mut self) {
-        self.telling.mode = Mode::Story;
+        self.story_state.mode = Mode::Story;
         if let Some(run) = &self.run {
             let mut run = run.borrow_mut();
-            run.set_questions(self.telling.questions);
-            run.set_violation_stops(self.telling.stops);
+            run.set_questions(self.story_state.questions);
+            run.set_violation_stops(self.story_state.stops);
         }
         self.keep_moments();
     }

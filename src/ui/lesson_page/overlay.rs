@@ -16,7 +16,7 @@ use crate::ui::picture::pictures;
 use crate::ui::quiz::Quiz;
 use crate::ui::settings::Prefs;
 use crate::ui::share::share_dialog;
-use crate::ui::sheet::LATER;
+use crate::ui::sheet::DEFERRED_STYLE;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub struct Tools {
     /// Renders a lesson page's overlay.
     pub overlay: fn(&LessonPage) -> Html,
     /// Renders the presenter mode additions to a lesson page.
-    pub hall: fn(&LessonPage) -> Html,
+    pub presenter: fn(&LessonPage) -> Html,
     /// Renders a lesson embedded in a frame on another site.
     pub frame: fn(&LessonPage) -> Html,
     /// Draws help; the callback closes it.
@@ -38,9 +38,9 @@ pub struct Tools {
 
 /// The tools' chunk.
 pub static TOOLS: Tools = Tools {
-    style: LATER,
+    style: DEFERRED_STYLE,
     overlay: LessonPage::opened,
-    hall: LessonPage::hall,
+    presenter: LessonPage::presenter,
     frame: LessonPage::frame_of_another,
     help: help_dialog,
     repairs,

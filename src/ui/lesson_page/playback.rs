@@ -4,7 +4,7 @@ use super::{LessonPage, Mode, Msg, RunCell};
 use crate::session::Advance;
 use crate::sim::Micros;
 use crate::ui::act::Thing;
-use crate::ui::later::is_beginning;
+use crate::ui::deferred::is_beginning;
 use crate::ui::panels::story_column::TASKS_TAB;
 use crate::ui::play::{Frames, Pace, advance, reduced_motion};
 use yew::prelude::*;
@@ -106,7 +106,7 @@ impl LessonPage {
             return false;
         };
         let before = run.borrow().status().step;
-        let has_ended = match (&self.telling.drive, self.playback.until) {
+        let has_ended = match (&self.story_state.drive, self.playback.until) {
             (Some(_), _) => self.driven(ctx, &run, frame_ms),
             (None, Some(until)) => self.replayed(&run, until, frame_ms),
             (None, None) => self.played(ctx, &run, frame_ms),
@@ -140,8 +140,8 @@ impl LessonPage {
 
     /// The speed of play. A task may need a message to be caught, so there the pointer on the stage slows it down.
     fn speed_now(&self) -> u32 {
-        let is_task = self.panes.tab == TASKS_TAB && self.pointing.is_on_stage;
-        let is_aiming = matches!(self.pointing.pointed, Some(Thing::Message(_)))
+        let is_task = self.panes.tab == TASKS_TAB && self.hover.is_on_stage;
+        let is_aiming = matches!(self.hover.pointed, Some(Thing::Message(_)))
             || is_task && !self.shown.staging.scene.messages.is_empty();
         match is_aiming && self.playback.speed_milli <= self.playback.usual_milli {
             true => self.playback.speed_milli.div_ceil(AIMING),
@@ -163,7 +163,7 @@ impl LessonPage {
         let is_over =
             run.borrow().status().next_at.or(deadline).is_none() && ended == Advance::Reached;
         let is_spent = is_over || ended == Advance::Limit || self.playback.silent > SILENT_MAX;
-        if self.telling.mode == Mode::Alive && is_spent {
+        if self.story_state.mode == Mode::Alive && is_spent {
             self.live_again(ctx);
             return true;
         }

@@ -26,9 +26,9 @@ impl LessonPage {
             embed,
             overdue: self
                 .shown
-                .climax
+                .violation
                 .as_ref()
-                .and_then(|climax| climax.overdue)
+                .and_then(|violation| violation.overdue)
                 .map(str::to_owned),
             ..LessonRoute::start(lesson)
         };

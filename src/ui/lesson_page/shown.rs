@@ -9,8 +9,8 @@ use crate::session::{
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
-use crate::ui::climax::Climax;
 use crate::ui::menus::{Facts, RoleRef};
+use crate::ui::violation_card::Violation;
 use kit::board::Staging;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub struct Shown {
     /// The branches.
     pub branches: Rc<Vec<BranchInfo>>,
     /// The property that has just been violated, while the run remains at that moment.
-    pub climax: Option<Climax>,
+    pub violation: Option<Violation>,
     /// The properties.
     pub properties: Rc<[PropertyView]>,
     /// The story.
@@ -90,11 +90,11 @@ impl LessonPage {
         }
         let broken = run
             .just_broken()
-            .filter(|_| !is_playing && self.telling.stops);
+            .filter(|_| !is_playing && self.story_state.stops);
         let lang = self.prefs.lang();
         let place = |record| run.why(record, lang).last()?.node;
-        shown.climax = broken
-            .and_then(|broken| Climax::of(&broken, &shown.named, place, lang))
+        shown.violation = broken
+            .and_then(|broken| Violation::of(&broken, &shown.named, place, lang))
             .or(overdue);
         if let Some(keeper) = &self.source.keeper {
             keeper.set_own(self.source.own || shown.branches.len() > 1);
@@ -115,7 +115,7 @@ impl LessonPage {
         // No questions are asked during autoplay.
         shown.prediction = run
             .prediction()
-            .filter(|_| self.telling.questions && self.telling.mode != Mode::Alive);
+            .filter(|_| self.story_state.questions && self.story_state.mode != Mode::Alive);
         let is_client = |choice: &RequestChoice| {
             shown
                 .nodes
@@ -124,7 +124,7 @@ impl LessonPage {
         };
         shown.request = run.requests().into_iter().find(is_client);
         if shown.prediction.is_none() {
-            self.telling.question_seen = false;
+            self.story_state.question_seen = false;
         }
         shown.digest = (!is_playing).then(|| run.digest());
         let kinds: &[EventKind] = if is_playing {
@@ -133,7 +133,7 @@ impl LessonPage {
             &[]
         };
         // Do not announce autoplay events: the reader has not asked for them.
-        if self.telling.mode != Mode::Alive
+        if self.story_state.mode != Mode::Alive
             && let Some(row) = run.events(None, 1, None, kinds, lang).first()
         {
             self.news.live = AttrValue::from(row.words.clone());
@@ -151,7 +151,7 @@ impl LessonPage {
         // At a speed of one thousandth, one real millisecond is one virtual microsecond.
         let linger = Micros(LINGER_MS * u64::from(self.playback.speed_milli));
         let mut staging = run.staging(linger, self.shown.staged, self.prefs.lang());
-        if self.telling.contrast.is_some() || self.telling.drive.is_some() {
+        if self.story_state.contrast.is_some() || self.story_state.drive.is_some() {
             // Without a card too, a phone leaves out the nodes that take no part.
             staging.card.get_or_insert_default();
         }

@@ -1,7 +1,7 @@
 //! How the page is composed.
 
 use super::controls::panels_coming;
-use super::pointing::{thing_of, word_of};
+use super::hover::{thing_of, word_of};
 use super::{Ask, LessonPage, Mode, Msg, Open, RunCell, Tools, Words};
 use crate::i18n::fill;
 use crate::session::{LinkError, Status};
@@ -10,9 +10,8 @@ use crate::strings::Strings;
 use crate::strings::values::link_error;
 use crate::ui::act::{Act, Thing};
 use crate::ui::chunks::{self, Chunk, Coming, over};
-use crate::ui::climax::climax_card;
+use crate::ui::deferred::Deferred;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::later::Later;
 use crate::ui::live::Live;
 use crate::ui::menus::Tool;
 use crate::ui::notices::notices;
@@ -23,6 +22,7 @@ use crate::ui::panels::tracks::running_track;
 use crate::ui::route::LessonRoute;
 use crate::ui::shell::Shell;
 use crate::ui::stage::Stage;
+use crate::ui::violation_card::violation_card;
 use yew::prelude::*;
 
 impl LessonPage {
@@ -53,7 +53,7 @@ impl LessonPage {
             "lesson",
             self.panes.story.then_some("lesson--story"),
             self.is_free().then_some("lesson--free"),
-            (self.telling.mode == Mode::Alive).then_some("lesson--alive")
+            (self.story_state.mode == Mode::Alive).then_some("lesson--alive")
         );
         html! {
             <Shell {class} {title} {subtitle} {picker} {more} warning={self.variant().map(|_| AttrValue::Static(self.prefs.strings().broken))} course={ctx.props().route.course.clone().map(AttrValue::from)}
@@ -88,7 +88,7 @@ impl LessonPage {
                 if self.is_covered() {
                     <div class="lesson__over">
                         if !self.panes.presenter { { self.cautions(ctx) } }
-                        { self.climax() }
+                        { self.violation() }
                         { self.inspector(ctx, &status) }
                     </div>
                 }
@@ -100,12 +100,12 @@ impl LessonPage {
                     onpointerenter={ctx.link().callback(|_| { Chunk::Tools.ahead(); Msg::Hover(true) })}
                     onpointerleave={ctx.link().callback(|_| Msg::Hover(false))}
                     onfocusin={|_: FocusEvent| Chunk::Tools.ahead()}>
-                    <Later>{ self.stage() }</Later>
+                    <Deferred>{ self.stage() }</Deferred>
                 </section>
                 { self.strip(ctx, &status) }
-                <Later>{ self.dock(&status) }</Later>
+                <Deferred>{ self.dock(&status) }</Deferred>
                 { notices(strings, &self.news.notices, &links.dismiss) }
-                if self.panes.presenter { { self.of_tools(ctx, |tools| tools.hall, &links.presenter) } }
+                if self.panes.presenter { { self.of_tools(ctx, |tools| tools.presenter, &links.presenter) } }
                 if self.panes.open.is_some() { { self.of_tools(ctx, |tools| tools.overlay, &links.close) } }
                 <Live key={self.lang().tag()} text={self.news.live.clone()} />
             </>
@@ -115,19 +115,23 @@ impl LessonPage {
     /// Whether something takes the column. A broken property takes a card's place, but stands above any other tab.
     fn is_covered(&self) -> bool {
         let has_card = self.panes.tab == STORY_TAB || self.panes.presenter;
-        self.panes.inside || has_card && self.shown.climax.is_some()
+        self.panes.inside || has_card && self.shown.violation.is_some()
     }
 
-    fn climax(&self) -> Option<Html> {
-        let climax = self.shown.climax.as_ref()?;
-        Some(climax_card(self.prefs.strings(), climax, &self.links.act))
+    fn violation(&self) -> Option<Html> {
+        let violation = self.shown.violation.as_ref()?;
+        Some(violation_card(
+            self.prefs.strings(),
+            violation,
+            &self.links.act,
+        ))
     }
 
     /// The thing whose menu is open, or which a panel beside the stage is about.
     fn chosen(&self) -> Option<Thing> {
         match self.panes.open {
             Some(Open::Menu(thing)) => Some(thing),
-            Some(Open::Tool(_)) => self.pointing.pointed,
+            Some(Open::Tool(_)) => self.hover.pointed,
             _ => None,
         }
     }
@@ -135,7 +139,10 @@ impl LessonPage {
     /// The stage.
     pub(super) fn stage(&self) -> Html {
         let (shown, links) = (&self.shown, &self.links);
-        let guilty = shown.climax.as_ref().map(|climax| climax.guilty.clone());
+        let guilty = shown
+            .violation
+            .as_ref()
+            .map(|violation| violation.guilty.clone());
         let resting = shown
             .status
             .as_ref()
@@ -151,14 +158,14 @@ impl LessonPage {
         let coach = self.panes.coach
             && !cutting
             && !self.panes.presenter
-            && (self.is_free() || self.telling.mode == Mode::Alive);
+            && (self.is_free() || self.story_state.mode == Mode::Alive);
         html! {
             <div class={classes!("stage", guilty.as_ref().map(|_| "stage--broken"))}
                 onpointerover={links.point.reform(|event: PointerEvent| thing_of(event.target()))}
                 onfocusin={links.point.reform(|event: FocusEvent| thing_of(event.target()))}
                 onpointerleave={links.point.reform(|_: PointerEvent| None)}>
                 <Stage staging={shown.staging.clone()} {resting} {prose} lang={self.lang()} painter={self.painter.clone()}
-                    open={self.chosen()} meant={self.pointing.meant.clone()} lit={self.panes.lit.clone()}
+                    open={self.chosen()} meant={self.hover.meant.clone()} lit={self.panes.lit.clone()}
                     guilty={guilty.unwrap_or_default()} named={self.named()} {cutting} {coach} far={self.panes.presenter}
                     space_opens={!self.prefs.settings.keys} on_pick={&links.menu} on_cut={&links.drawn} />
             </div>
@@ -173,13 +180,13 @@ impl LessonPage {
     /// What stands above all else in the column. What covers the column says it in its place.
     fn heading(&self, ctx: &Context<Self>) -> Html {
         let cautions = (!self.is_covered() || self.panes.presenter).then(|| self.cautions(ctx));
-        html! { <>{ cautions }{ self.climax().filter(|_| !self.is_covered()) }</> }
+        html! { <>{ cautions }{ self.violation().filter(|_| !self.is_covered()) }</> }
     }
 
     /// Which card the column shows, and how much of it.
     pub(super) fn showing(&self) -> Showing {
         let is_driven = self
-            .telling
+            .story_state
             .drive
             .as_ref()
             .is_some_and(|drive| drive.step().is_some());
@@ -190,8 +197,8 @@ impl LessonPage {
             .as_ref()
             .map_or(0, |card| card.told());
         match (
-            &self.telling.contrast,
-            self.telling.turned,
+            &self.story_state.contrast,
+            self.story_state.turned,
             self.card_coming(),
         ) {
             (Some(contrast), ..) => Showing::Without(contrast.card),
@@ -267,15 +274,15 @@ impl LessonPage {
                 onfocusin={word.reform(|event: FocusEvent| word_of(event.target()))}
                 onpointerleave={leave}>
                 { self.heading(ctx) }
-                <Later><StoryColumn lesson={run.about().id} title={run.about().title.get(lang).to_owned()}
+                <Deferred><StoryColumn lesson={run.about().id} title={run.about().title.get(lang).to_owned()}
                     {prose} story={shown.story.clone()} way={self.way()}
                     showing={self.showing()} tab={self.panes.tab} on_tab={self.links.ask.reform(Ask::Tab)}
                     on_without={self.offered_without().map(|_| self.links.ask.reform(|()| Ask::Without))}
-                    prediction={shown.prediction.clone().filter(|_| self.telling.question_seen)}
+                    prediction={shown.prediction.clone().filter(|_| self.story_state.question_seen)}
                     tasks={shown.tasks.clone()} specs={Specs(run.param_specs())}
-                    params={run.params().clone()} seed={run.seed()} own={own && self.telling.mode != Mode::Alive} {watched}
+                    params={run.params().clone()} seed={run.seed()} own={own && self.story_state.mode != Mode::Alive} {watched}
                     task={ctx.props().route.task.clone().map(AttrValue::from)}
-                    course={self.course.clone()} link={&self.links.link} on={&self.links.act} /></Later>
+                    course={self.course.clone()} link={&self.links.link} on={&self.links.act} /></Deferred>
             </div>
         }
     }
@@ -300,7 +307,7 @@ impl LessonPage {
 
     /// The current story card, identified by its section name in the prose.
     pub(super) fn card(&self) -> Option<String> {
-        if self.telling.mode == Mode::Alive {
+        if self.story_state.mode == Mode::Alive {
             return Some("hook".to_owned());
         }
         if let Some(watched) = self.watched() {
@@ -323,7 +330,7 @@ impl LessonPage {
         let run = self
             .run
             .as_ref()
-            .filter(|_| self.telling.contrast.is_none())?
+            .filter(|_| self.story_state.contrast.is_none())?
             .borrow();
         let choice = run.params().broken_variant(run.param_specs())?;
         Some(choice.label.get(self.lang()).to_owned().into())

@@ -1,7 +1,7 @@
 //! The buttons and fields above the space-time diagram.
 
 use super::finder::Finder;
-use super::inspector::Telling;
+use super::inspector::Describe;
 use super::seen;
 use super::spacetime::{Msg, SpaceTimePanel};
 use crate::i18n::Lang;
@@ -63,7 +63,7 @@ impl SpaceTimePanel {
                     </button>
                     if let Some(tell) = &props.tell {
                         <span class="pictures">
-                            { picture::buttons(lang, Picture::SpaceTime, &tell.reform(|()| picture::caption as Telling)) }
+                            { picture::buttons(lang, Picture::SpaceTime, &tell.reform(|()| picture::caption as Describe)) }
                         </span>
                     }
                 </div>

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Makes a text of the run, in the reader's language.
-pub type Telling = fn(&dyn Session, Lang) -> String;
+pub type Describe = fn(&dyn Session, Lang) -> String;
 
 /// The queries that an open tab makes on the run.
 #[derive(Clone, PartialEq, Debug)]
@@ -39,7 +39,7 @@ pub struct Queries {
     /// The run as the value of `run=`, when a link holds it; see [`crate::session::Session::link`].
     pub link: Callback<(), Option<String>>,
     /// Any text that a tab derives from the run.
-    pub tell: Callback<Telling, String>,
+    pub tell: Callback<Describe, String>,
     /// The last requests of clients, and the faults; see [`crate::session::Session::history`].
     pub history: Callback<(), (Vec<Operation>, Vec<FaultSpan>)>,
 }

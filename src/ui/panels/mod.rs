@@ -39,7 +39,7 @@ mod wide;
 mod zoom;
 
 use super::settings::Prefs;
-use super::sheet::LATER;
+use super::sheet::DEFERRED_STYLE;
 use yew::{Html, html};
 
 /// The exports of the panels chunk: the inspector, and every story tab except the first.
@@ -56,7 +56,7 @@ pub struct Panels {
 
 /// The panels' chunk.
 pub static PANELS: Panels = Panels {
-    style: LATER,
+    style: DEFERRED_STYLE,
     inspector: |props| html! { <inspector::Inspector ..props /> },
     chart: |props| html! { <chart::ChartView ..props /> },
     story: story_tabs::story_tab,

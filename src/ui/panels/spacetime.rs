@@ -4,7 +4,7 @@
 use super::cut::CutView;
 use super::field::{Drawing, Field};
 use super::handling::{self, Grab, Listeners};
-use super::inspector::Telling;
+use super::inspector::Describe;
 use super::room::{self, Room};
 use super::seen;
 use crate::i18n::Lang;
@@ -42,7 +42,7 @@ pub struct Props {
     pub events: Callback<EventQuery, Vec<EventRow>>,
     /// Describes the run; required for saving a picture.
     #[prop_or_default]
-    pub tell: Option<Callback<Telling, String>>,
+    pub tell: Option<Callback<Describe, String>>,
     /// The branches.
     #[prop_or_default]
     pub branches: Rc<Vec<BranchInfo>>,

@@ -33,7 +33,7 @@ const USUAL: Point = Point {
     x: 1006.0,
     y: 470.0,
 };
-/// A hall sees a smaller stage, enlarged more.
+/// An audience sees a smaller stage, enlarged more.
 const FAR: Point = Point { x: 900.0, y: 375.0 };
 /// The stage of a phone.
 const TALL: Point = Point { x: 390.0, y: 412.0 };

@@ -1,14 +1,14 @@
 //! The workshop, where a student writes the node in Python. It is a chunk of its own, and its address is that of a lesson.
 
 mod brief;
-mod crew;
-mod desk;
+mod controller;
 mod drafts;
 mod editor;
 mod list;
 mod verdict;
 mod view;
 mod work;
+mod worker_pool;
 
 use super::class::{Post, Working};
 use super::route::LessonRoute;
@@ -73,7 +73,7 @@ fn Workshop(props: &Props) -> Html {
     };
     name_page(assignment, lang);
     match assignment {
-        Some(assignment) => html! { <desk::Desk {assignment} {link} {route} {lang} /> },
+        Some(assignment) => html! { <controller::Controller {assignment} {link} {route} {lang} /> },
         None => {
             let unknown = lang.pick(
                 "There is no assignment of that name.",
@@ -92,7 +92,7 @@ fn name_page(assignment: Option<&Assignment>, lang: Lang) {
     });
     let title = format!("{own}{} · {}", TITLE.get(lang), Strings::of(lang).site_name);
     spawn_local(async move {
-        super::later::next_task().await;
+        super::deferred::next_task().await;
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&title);
         }

@@ -1,9 +1,9 @@
 //! The band above the stage, which says how the program is doing.
 
 use super::address;
-use super::crew::Crew;
-use super::desk::{Desk, Msg, Status};
+use super::controller::{Controller, Msg, Status};
 use super::view::button;
+use super::worker_pool::WorkerPool;
 use crate::i18n::{Lang, Text, say};
 use crate::strings::Strings;
 use workshop::{LISTED, RUNS_DEFAULT, Report};
@@ -18,7 +18,7 @@ fn paragraph(words: &str) -> Html {
     html! { <p>{ words }</p> }
 }
 
-impl Desk {
+impl Controller {
     /// The id of the property and the words of the violation that the page is about.
     pub(super) fn broken(&self) -> Option<(&str, &Text)> {
         let of_moment = self.moment.broken.as_ref().map(|(id, why)| (*id, why));
@@ -97,7 +97,7 @@ impl Desk {
                 )),
             ),
             Status::Refused(error) => Said("bad", error.words(lang), Html::default()),
-            Status::Checking(crew) => checking(ctx, crew),
+            Status::Checking(pool) => checking(ctx, pool),
             Status::Checked(report) => self.passed(ctx, report),
             Status::Retried(_) => self.survived(lang),
             Status::Free => Said(
@@ -220,9 +220,9 @@ impl Desk {
     }
 }
 
-fn checking(ctx: &Context<Desk>, crew: &Crew) -> Said {
+fn checking(ctx: &Context<Controller>, pool: &WorkerPool) -> Said {
     let lang = ctx.props().lang;
-    let headline = match crew.has_found() {
+    let headline = match pool.has_found() {
         true => lang.pick(
             "Found a failure. Making it smaller…",
             "发现了失败，正在缩小……",
@@ -231,8 +231,8 @@ fn checking(ctx: &Context<Desk>, crew: &Crew) -> Said {
     };
     let more = html! {
         <p class="workshop__progress">
-            <progress max={RUNS_DEFAULT.to_string()} value={crew.passed.to_string()} aria-label={headline} />
-            { format!("{} / {RUNS_DEFAULT}", crew.passed) }
+            <progress max={RUNS_DEFAULT.to_string()} value={pool.passed.to_string()} aria-label={headline} />
+            { format!("{} / {RUNS_DEFAULT}", pool.passed) }
             { button(ctx, "btn", "stop", lang.pick("Stop", "停止"), || Msg::Stop) }
         </p>
     };

@@ -1,7 +1,7 @@
 //! How the page of an assignment is composed.
 
 use super::brief::Brief;
-use super::desk::{Desk, Msg, Status};
+use super::controller::{Controller, Msg, Status};
 use super::editor::Editor;
 use super::{TITLE, address};
 use crate::i18n::{Lang, say};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// A button that sends a message.
 pub fn button(
-    ctx: &Context<Desk>,
+    ctx: &Context<Controller>,
     class: &'static str,
     role: &'static str,
     words: &str,
@@ -24,7 +24,7 @@ pub fn button(
     html! { <button type="button" {class} data-role={role} onclick={ctx.link().callback(move |_| msg())}>{ words }</button> }
 }
 
-impl Desk {
+impl Controller {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let (props, lang) = (ctx.props(), ctx.props().lang);
         if props.route.embed {

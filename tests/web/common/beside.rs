@@ -4,7 +4,7 @@ use super::{Mounted, document, fresh};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::Params;
-use netsplit::ui::lab::{Lab, Panel, Props};
+use netsplit::ui::pages::{PageLoader, Props};
 use netsplit::ui::panels::prose::Prose;
 use netsplit::ui::route::Page;
 use netsplit::ui::{store, texts};
@@ -45,15 +45,11 @@ pub fn hash(hash: &str) {
 }
 
 pub fn props(page: Page, detail: &'static str, lang: Lang) -> Props {
-    yew::props!(Props {
-        panel: Panel::Page(page),
-        lang,
-        detail,
-    })
+    yew::props!(Props { page, lang, detail })
 }
 
-pub async fn page(page: Page, detail: &'static str) -> Mounted<Lab> {
-    Mounted::<Lab>::with(props(page, detail, Lang::En)).await
+pub async fn page(page: Page, detail: &'static str) -> Mounted<PageLoader> {
+    Mounted::<PageLoader>::with(props(page, detail, Lang::En)).await
 }
 
 /// A run of a lesson as the value of `run=`.

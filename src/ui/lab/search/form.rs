@@ -1,6 +1,6 @@
 //! The search form: what to look for, and for how long.
 
-use super::desk::{Desk, EFFORTS, Job};
+use super::controller::{Controller, EFFORTS, Job};
 use super::{Msg, Search, filled};
 use crate::explore::Budgets;
 use crate::i18n::Lang;
@@ -38,7 +38,7 @@ fn index(event: &Event) -> usize {
 
 /// The form.
 pub fn form(
-    desk: &Desk,
+    controller: &Controller,
     claims: &[PropertyView],
     has_disks: bool,
     is_variant: bool,
@@ -46,7 +46,7 @@ pub fn form(
     link: &Scope<Search>,
 ) -> Html {
     let words = LabStrings::of(lang);
-    let is_working = desk.job() == Some(Job::Hunt);
+    let is_working = controller.job() == Some(Job::Hunt);
     let submit = link.callback(move |event: SubmitEvent| {
         event.prevent_default();
         if is_working {
@@ -62,18 +62,18 @@ pub fn form(
     };
     html! {
         <form class="setup" onsubmit={submit}>
-            if is_variant && !desk.is_every {
-                { from(desk, lang, link) }
+            if is_variant && !controller.is_every {
+                { from(controller, lang, link) }
             }
-            { property(desk, claims, lang, link) }
-            { how(desk, lang, link) }
-            if has_disks && !desk.is_every {
-                { disks(desk, lang, link) }
+            { property(controller, claims, lang, link) }
+            { how(controller, lang, link) }
+            if has_disks && !controller.is_every {
+                { disks(controller, lang, link) }
             }
-            { effort(desk, lang, link) }
-            { budgets(desk, has_disks, lang, link) }
+            { effort(controller, lang, link) }
+            { budgets(controller, has_disks, lang, link) }
             <button class={classes!("btn", (!is_working).then_some("btn--primary"))}
-                disabled={desk.job() == Some(Job::History)} data-role="search-go">{ name }</button>
+                disabled={controller.job() == Some(Job::History)} data-role="search-go">{ name }</button>
         </form>
     }
 }
@@ -89,7 +89,12 @@ fn choice(name: &'static str, key: &'static str, on: Callback<Event>, options: H
     }
 }
 
-fn property(desk: &Desk, claims: &[PropertyView], lang: Lang, link: &Scope<Search>) -> Html {
+fn property(
+    controller: &Controller,
+    claims: &[PropertyView],
+    lang: Lang,
+    link: &Scope<Search>,
+) -> Html {
     let words = LabStrings::of(lang);
     let ids: Vec<&'static str> = claims.iter().map(|claim| claim.id).collect();
     let on = link.callback(move |event: Event| {
@@ -98,7 +103,7 @@ fn property(desk: &Desk, claims: &[PropertyView], lang: Lang, link: &Scope<Searc
             .and_then(|place| ids.get(place));
         Msg::Choose(Choice::Property(chosen.map(|id| (*id).to_owned())))
     });
-    let chosen = desk.property.as_deref();
+    let chosen = controller.property.as_deref();
     let options = html! {
         <>
             <option selected={chosen.is_none()}>{ words.search_any }</option>
@@ -110,31 +115,31 @@ fn property(desk: &Desk, claims: &[PropertyView], lang: Lang, link: &Scope<Searc
     choice(words.search_property, "property", on, options)
 }
 
-fn from(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
+fn from(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::FromHere(index(&event) == 1)));
     let options = html! {
         <>
-            <option selected={!desk.is_from_here}>{ words.search_from_known }</option>
-            <option selected={desk.is_from_here}>{ words.search_from_here }</option>
+            <option selected={!controller.is_from_here}>{ words.search_from_known }</option>
+            <option selected={controller.is_from_here}>{ words.search_from_here }</option>
         </>
     };
     choice(words.search_from, "from", on, options)
 }
 
-fn how(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
+fn how(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::Every(index(&event) == 1)));
     let options = html! {
         <>
-            <option selected={!desk.is_every}>{ words.search_random_first }</option>
-            <option selected={desk.is_every}>{ words.search_every_only }</option>
+            <option selected={!controller.is_every}>{ words.search_random_first }</option>
+            <option selected={controller.is_every}>{ words.search_every_only }</option>
         </>
     };
     choice(words.search_how, "how", on, options)
 }
 
-fn disks(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
+fn disks(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     use DiskFault::{Lies, Loses, Tears};
     let words = LabStrings::of(lang);
     let all: [(&'static [DiskFault], &'static str); 5] = [
@@ -148,37 +153,36 @@ fn disks(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
         let (faults, _) = all.get(index(&event))?;
         Some(Msg::Choose(Choice::Disks(faults)))
     });
-    let option =
-        |(faults, name)| html! { <option selected={desk.disk_faults == faults}>{ name }</option> };
+    let option = |(faults, name)| html! { <option selected={controller.disk_faults == faults}>{ name }</option> };
     let options = all.into_iter().map(option).collect();
     html! {
         <>
             { choice(words.search_disks, "disk-faults", on, options) }
-            if desk.disk_faults.iter().any(|fault| *fault != Tears) {
+            if controller.disk_faults.iter().any(|fault| *fault != Tears) {
                 <p class="field__help" role="status" data-role="disks-note">{ words.search_disks_note }</p>
             }
         </>
     }
 }
 
-fn effort(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
+fn effort(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     let words = LabStrings::of(lang);
     let on = link.callback(|event: Event| Msg::Choose(Choice::Effort(index(&event))));
-    let option = |(place, effort): (usize, &super::desk::Effort)| {
+    let option = |(place, effort): (usize, &super::controller::Effort)| {
         let known = [effort.runs.into(), effort.states, effort.seconds.into()];
-        let template = if desk.is_every {
+        let template = if controller.is_every {
             words.search_effort_every
         } else {
             words.search_effort
         };
-        html! { <option selected={place == desk.effort}>{ filled(template, &known) }</option> }
+        html! { <option selected={place == controller.effort}>{ filled(template, &known) }</option> }
     };
     let options = EFFORTS.iter().enumerate().map(option).collect();
     choice(words.search_long, "effort", on, options)
 }
 
 /// How often things may happen in every schedule.
-fn budgets(desk: &Desk, has_disks: bool, lang: Lang, link: &Scope<Search>) -> Html {
+fn budgets(controller: &Controller, has_disks: bool, lang: Lang, link: &Scope<Search>) -> Html {
     type Of = fn(&mut Budgets) -> &mut u16;
     let words = LabStrings::of(lang);
     let all: [(&'static str, &'static str, Of); 7] = [
@@ -194,7 +198,7 @@ fn budgets(desk: &Desk, has_disks: bool, lang: Lang, link: &Scope<Search>) -> Ht
         .into_iter()
         .filter(|(key, ..)| has_disks || *key != "disks");
     let field = |(key, name, of): (&'static str, &'static str, Of)| {
-        let value = *of(&mut desk.budgets.clone());
+        let value = *of(&mut controller.budgets.clone());
         let on = link.callback(move |event: Event| {
             let input = event.target_dyn_into::<HtmlInputElement>();
             let typed = input.and_then(|input| input.value().trim().parse().ok());

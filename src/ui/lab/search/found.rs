@@ -1,28 +1,28 @@
 //! The results of a search.
 
-use super::desk::{Desk, Job};
+use super::controller::{Controller, Job};
 use super::{filled, light};
 use crate::checks::Kind;
 use crate::i18n::{Lang, fill};
 use crate::session::{HuntEnd, HuntFind, HuntReport, HuntStop, Origin, PropertyView};
 use crate::sim::Micros;
 use crate::strings::LabStrings;
+use crate::ui::copy_button::CopyButton;
 use crate::ui::hand_in::run_address;
 use crate::ui::icons::Sign;
 use crate::ui::lab::background::{End, Explored, Way};
-use crate::ui::lab::pages::CopyButton;
 use crate::ui::route::LessonRoute;
 use yew::prelude::*;
 
 /// The result, when there is one.
 pub fn result(
-    desk: &Desk,
+    controller: &Controller,
     claims: &[PropertyView],
     lesson: &'static str,
     lang: Lang,
     say: &Callback<String>,
 ) -> Html {
-    if desk.job() == Some(Job::Hunt) {
+    if controller.job() == Some(Job::Hunt) {
         return Html::default();
     }
     let view = View {
@@ -31,10 +31,10 @@ pub fn result(
         lang,
         words: LabStrings::of(lang),
         say,
-        is_afresh: desk.was_afresh,
+        is_afresh: controller.was_afresh,
     };
-    match (&desk.report, &desk.explored) {
-        (Some(report), _) => view.report(report, desk.origin.as_ref()),
+    match (&controller.report, &controller.explored) {
+        (Some(report), _) => view.report(report, controller.origin.as_ref()),
         (None, Some(explored)) => view.explored(explored),
         (None, None) => Html::default(),
     }

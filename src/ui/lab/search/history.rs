@@ -1,6 +1,6 @@
 //! Whether the client history is linearizable, with the evidence.
 
-use super::desk::{Desk, Job};
+use super::controller::{Controller, Job};
 use super::{Msg, Search, filled, light};
 use crate::i18n::{Lang, fill};
 use crate::session::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged};
@@ -10,9 +10,9 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 /// The section about the history.
-pub fn section(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
+pub fn section(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     let words = LabStrings::of(lang);
-    let is_working = desk.job() == Some(Job::History);
+    let is_working = controller.job() == Some(Job::History);
     let press = link.callback(move |_: MouseEvent| {
         if is_working {
             Msg::Stop
@@ -29,12 +29,12 @@ pub fn section(desk: &Desk, lang: Lang, link: &Scope<Search>) -> Html {
         <section class="search__history">
             <h2>{ words.linear_title }</h2>
             <p class="quiet">{ words.linear_note }</p>
-            <p><button type="button" class="btn" disabled={desk.job() == Some(Job::Hunt)} onclick={press}
+            <p><button type="button" class="btn" disabled={controller.job() == Some(Job::Hunt)} onclick={press}
                 data-role="linear-go">{ name }</button></p>
             if is_working {
                 <p role="status">{ words.linear_works }</p>
             }
-            if let Some(linear) = &desk.linear {
+            if let Some(linear) = &controller.linear {
                 { verdict(linear.as_ref(), lang) }
             }
         </section>

@@ -1,7 +1,7 @@
 //! "Find me a failure": searches for failures from the current moment on, and checks whether the client history up to
 //! that moment is linearizable. A thread does the work; the results are kept for the lifetime of the page.
 
-mod desk;
+mod controller;
 mod form;
 mod found;
 mod history;
@@ -14,7 +14,7 @@ use crate::strings::LabStrings;
 use crate::ui::chunks;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::sheet::Sheet;
-use desk::{Desk, Job};
+use controller::{Controller, Job};
 use form::form;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ const STYLE: &str = include_str!("../../../../static/search.css");
 
 thread_local! {
     /// The search state for each lesson.
-    static DESKS: PerLesson<Rc<RefCell<Desk>>> = const { PerLesson::new() };
+    static CONTROLLERS: PerLesson<Rc<RefCell<Controller>>> = const { PerLesson::new() };
 }
 
 /// The properties of [`Search`].
@@ -54,7 +54,7 @@ pub enum Msg {
 
 /// The panel.
 pub struct Search {
-    desk: Rc<RefCell<Desk>>,
+    controller: Rc<RefCell<Controller>>,
 }
 
 impl Component for Search {
@@ -62,25 +62,25 @@ impl Component for Search {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let desk = DESKS.with(|desks| desks.of(ctx.props().lesson));
+        let controller = CONTROLLERS.with(|controllers| controllers.of(ctx.props().lesson));
         let shown = ctx.props().ask.emit(());
         if let Some(shown) = shown.and_then(|link| Origin::of(&link).ok()) {
-            desk.borrow_mut().forget_others(&shown);
+            controller.borrow_mut().forget_others(&shown);
         }
-        desk.borrow_mut().redraw = Some(ctx.link().callback(|()| Msg::Redraw));
-        Self { desk }
+        controller.borrow_mut().redraw = Some(ctx.link().callback(|()| Msg::Redraw));
+        Self { controller }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Choose(choice) => self.desk.borrow_mut().choose(choice),
+            Msg::Choose(choice) => self.controller.borrow_mut().choose(choice),
             Msg::Start(job) => {
                 let Props {
                     lesson, lang, ask, ..
                 } = ctx.props();
-                desk::start(&self.desk, job, lesson, ask.emit(()), *lang);
+                controller::start(&self.controller, job, lesson, ask.emit(()), *lang);
             }
-            Msg::Stop => self.desk.borrow_mut().halt(),
+            Msg::Stop => self.controller.borrow_mut().halt(),
             Msg::Redraw => {}
         }
         true
@@ -90,7 +90,7 @@ impl Component for Search {
         let Props {
             lesson, lang, ask, ..
         } = ctx.props();
-        let (lang, desk) = (*lang, self.desk.borrow());
+        let (lang, controller) = (*lang, self.controller.borrow());
         let words = LabStrings::of(lang);
         let Some(entry) = chunks::entry(lesson) else {
             return Html::default();
@@ -98,7 +98,7 @@ impl Component for Search {
         // Which properties there are depends on the run.
         let link = ask.emit(()).unwrap_or_default();
         let variant = variant_of(lesson, &link).map(|(_, variant)| variant);
-        let known = variant.filter(|_| desk.is_afresh());
+        let known = variant.filter(|_| controller.is_afresh());
         let params = match known {
             Some(known) => Params::defaults(entry.params)
                 .with_each(entry.params, known.params)
@@ -110,17 +110,17 @@ impl Component for Search {
         claims.retain(|claim| claim.kind != Kind::Sometimes);
         let keeps = (entry.keeps)();
         html! {
-            <div class="search" data-role="search" data-state={desk.state()}>
+            <div class="search" data-role="search" data-state={controller.state()}>
                 <Sheet css={STYLE} />
                 <section>
                     <h2>{ words.search_title }</h2>
                     <p class="quiet">{ words.search_note }</p>
-                    { form(&desk, &claims, entry.has_disks, variant.is_some(), lang, ctx.link()) }
-                    { progress(&desk, lang) }
-                    { found::result(&desk, &claims, lesson, lang, &ctx.props().say) }
+                    { form(&controller, &claims, entry.has_disks, variant.is_some(), lang, ctx.link()) }
+                    { progress(&controller, lang) }
+                    { found::result(&controller, &claims, lesson, lang, &ctx.props().say) }
                 </section>
                 if keeps {
-                    { history::section(&desk, lang, ctx.link()) }
+                    { history::section(&controller, lang, ctx.link()) }
                 }
             </div>
         }
@@ -141,17 +141,17 @@ fn variant_of(lesson: &str, link: &str) -> Option<(usize, &'static Breakage)> {
 }
 
 /// How far it is, or why it could not begin.
-fn progress(desk: &Desk, lang: Lang) -> Html {
+fn progress(controller: &Controller, lang: Lang) -> Html {
     let words = LabStrings::of(lang);
-    if let Some(trouble) = desk.trouble {
+    if let Some(trouble) = controller.trouble {
         let said = match trouble {
-            desk::Trouble::NoThread => words.search_no_thread,
-            desk::Trouble::TooLong => words.search_too_long,
-            desk::Trouble::Unread => words.search_unread,
+            controller::Trouble::NoThread => words.search_no_thread,
+            controller::Trouble::TooLong => words.search_too_long,
+            controller::Trouble::Unread => words.search_unread,
         };
         return html! { <p class="notice notice--bad" role="alert">{ said }</p> };
     }
-    match desk.progress_words(lang) {
+    match controller.progress_words(lang) {
         Some(said) => html! { <p role="status" data-role="search-progress">{ said }</p> },
         None => Html::default(),
     }

@@ -1,7 +1,9 @@
 //! A lesson's guide for teachers, to be printed.
 
-use super::words::use_words;
-use super::{address, sheet};
+pub(super) mod worksheet;
+
+use super::address;
+use super::lesson_prose::use_words;
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::About;
@@ -41,7 +43,7 @@ pub fn Guide(props: &Props) -> Html {
             <p class="beside__row beside__screen">
                 <button type="button" class="btn btn--primary" onclick={|_| print()}
                     disabled={!prose.is_whole()}>{ strings.more().print }</button>
-                <a class="btn" href={format!("#/{}/{lesson}{}", Page::Guide.name(), sheet::END)}>{ sheet::TITLE.get(lang) }</a>
+                <a class="btn" href={format!("#/{}/{lesson}{}", Page::Guide.name(), worksheet::END)}>{ worksheet::TITLE.get(lang) }</a>
                 <a class="btn" href={format!("#/{}", Page::Teach.name())}>
                     { strings.for_teachers }
                 </a>
@@ -123,7 +125,7 @@ fn broken(lesson: &'static str, prose: Prose, lang: Lang) -> Html {
     html! { <section><h2>{ strings.more().part_variants }</h2>{ for all }</section> }
 }
 
-pub(super) fn print() {
+fn print() {
     if let Some(window) = web_sys::window() {
         // A browser that cannot print ignores the call.
         let _ = window.print();

@@ -1,19 +1,19 @@
 //! The page for teachers: the course editor, and grading. The choices are stored in the page's URL, so they persist
 //! and can be edited later.
 
-use super::assignments;
-use super::choosing::Choosing;
-use super::copy::CopyButton;
-use super::words::{every_lesson, use_words};
+use super::lesson_editor::Choosing;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{self, use_chunks};
+use crate::ui::copy_button::CopyButton;
 use crate::ui::course::{Course, TITLE_CHARS_MAX};
 use crate::ui::lesson_page::come_to;
 use crate::ui::map::page_link;
 use crate::ui::offline::KeepOffline;
+use crate::ui::pages::homework::assignments;
+use crate::ui::pages::lesson_prose::{every_lesson, use_words};
 use crate::ui::place;
 use crate::ui::route::{Page, Route};
 use wasm_bindgen::JsValue;

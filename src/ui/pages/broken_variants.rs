@@ -2,7 +2,7 @@
 //! real system that had the bug.
 
 use super::fold::Fold;
-use super::words::{every_lesson, use_words};
+use super::lesson_prose::{every_lesson, use_words};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons::Entry;
 use crate::session::{Breakage, Choice};

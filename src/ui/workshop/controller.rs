@@ -1,13 +1,13 @@
 //! The page of one assignment: its draft, the run on its stage, and its check.
 
-use super::crew::Crew;
 use super::drafts::{self, Draft};
 use super::work::Done;
+use super::worker_pool::WorkerPool;
 use crate::i18n::{Lang, Text, say};
 use crate::session::script::INPUTS_MAX;
 use crate::session::{EventKind, EventRow, Session};
 use crate::sim::Micros;
-use crate::ui::later::{Slice, next_task};
+use crate::ui::deferred::{Slice, next_task};
 use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
 use crate::ui::lesson_page::{OpenedRun, cell};
 use crate::ui::panels::prose::Prose;
@@ -62,7 +62,7 @@ pub enum Status {
     Refused(SourceError),
     /// A run that the reader plays.
     Free,
-    Checking(Crew),
+    Checking(WorkerPool),
     Checked(Report),
     /// The last failure was played again. These are the id and the words of the property that it violated, if any.
     Retried(Option<(&'static str, Text)>),
@@ -87,7 +87,7 @@ pub struct Remembered {
     pub is_partial: bool,
 }
 
-pub struct Desk {
+pub struct Controller {
     python: Option<Python>,
     pub draft: Draft,
     /// The program of a link, while it is shown in the draft's place.
@@ -120,7 +120,7 @@ async fn load(link: Option<Rc<CodeLink>>) -> Option<(Python, Option<Box<dyn Sess
     Some((python, Some(run)))
 }
 
-impl Component for Desk {
+impl Component for Controller {
     type Message = Msg;
     type Properties = Props;
 
@@ -192,7 +192,7 @@ impl Component for Desk {
     }
 }
 
-impl Desk {
+impl Controller {
     /// The program in the editor.
     pub fn source(&self) -> &str {
         self.foreign
@@ -299,23 +299,23 @@ impl Desk {
 
     fn check(&mut self, ctx: &Context<Self>) {
         if let Some(program) = self.compile(self.source().to_owned()) {
-            let crew = Crew::start(
+            let pool = WorkerPool::start(
                 ctx.props().assignment,
                 program.source().to_owned(),
                 ctx.link().callback(Msg::Worked),
             );
-            self.status = crew.map_or(Status::Unavailable, Status::Checking);
+            self.status = pool.map_or(Status::Unavailable, Status::Checking);
         }
     }
 
     fn worked(&mut self, ctx: &Context<Self>, thread: usize, done: Option<Done>) {
-        let Status::Checking(crew) = &mut self.status else {
+        let Status::Checking(pool) = &mut self.status else {
             return;
         };
-        match done.ok_or(()).and_then(|done| crew.take(thread, done)) {
+        match done.ok_or(()).and_then(|done| pool.take(thread, done)) {
             Ok(None) => {}
             Ok(Some(report)) => {
-                let source = crew.source.clone();
+                let source = pool.source.clone();
                 self.conclude(ctx, report, &source);
             }
             Err(()) => self.status = Status::Unavailable,

@@ -12,7 +12,7 @@ use yew::AttrValue;
 impl LessonPage {
     /// The stage items that the hovered word refers to.
     pub(super) fn named(&self) -> Named {
-        let (Some(word), Words::Here(prose)) = (&self.pointing.word, self.reading.words) else {
+        let (Some(word), Words::Here(prose)) = (&self.hover.word, self.reading.words) else {
             return Named::default();
         };
         named(
@@ -25,7 +25,7 @@ impl LessonPage {
 
     /// The terms for the hovered item, formatted for the story's attribute.
     pub(super) fn pointed_terms(&self) -> Option<String> {
-        let (Some(thing), Words::Here(prose)) = (self.pointing.pointed, self.reading.words) else {
+        let (Some(thing), Words::Here(prose)) = (self.hover.pointed, self.reading.words) else {
             return None;
         };
         Some(terms_of(

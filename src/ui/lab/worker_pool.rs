@@ -1,4 +1,5 @@
-//! Several threads on one hunt. They share its random runs, and then one of them does the rest: see [`Scouting`].
+//! A pool of workers on one failure search. They share its random runs, and then one of them does the rest: see
+//! [`Scouting`].
 
 use super::background::{Hunt, Said, Task};
 use super::thread::{Part, Thread, Word};
@@ -20,7 +21,7 @@ pub fn size(hunt: &Hunt) -> u32 {
     }
 }
 
-struct Crew {
+struct WorkerPool {
     task: Task,
     scouting: Scouting,
     /// The threads that have made their last report, each with the time at which it began.
@@ -29,7 +30,7 @@ struct Crew {
     threads: Weak<Threads>,
 }
 
-impl Crew {
+impl WorkerPool {
     /// Takes a thread's reports in, and hands the hunt to one thread when scouting is over.
     fn take(&mut self, thread: usize, reports: &[Scouted], began_ms: Option<f64>) -> Option<()> {
         for report in reports {
@@ -57,7 +58,7 @@ pub fn start(
     on_error: &Rc<dyn Fn()>,
 ) -> Option<Rc<Threads>> {
     let (threads, on_said): (Rc<Threads>, Rc<dyn Fn(Said)>) = (Rc::default(), on_said.into());
-    let crew = Rc::new(RefCell::new(Crew {
+    let pool = Rc::new(RefCell::new(WorkerPool {
         task: Task::Hunt(hunt.clone()),
         scouting: Scouting::new(hunt.runs_max),
         idle: Vec::new(),
@@ -65,14 +66,14 @@ pub fn start(
     }));
     let stride = size(hunt);
     for first in 0..stride {
-        let order = crew.borrow().task.order(Part::Scout { first, stride })?;
-        let (crew, on_said) = (Rc::clone(&crew), Rc::clone(&on_said));
+        let order = pool.borrow().task.order(Part::Scout { first, stride })?;
+        let (pool, on_said) = (Rc::clone(&pool), Rc::clone(&on_said));
         let on_word = move |word| match word {
             Word::Said(said) => on_said(said),
             Word::Bytes(_) => {}
             Word::Scouted(reports, began_ms) => {
-                crew.borrow_mut().take(first as usize, &reports, began_ms);
-                let cleared = crew.borrow().scouting.cleared();
+                pool.borrow_mut().take(first as usize, &reports, began_ms);
+                let cleared = pool.borrow().scouting.cleared();
                 on_said(Said::Hunting(HuntProgress::Random(
                     cleared.runs,
                     cleared.steps,

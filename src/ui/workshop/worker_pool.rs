@@ -11,7 +11,7 @@ const THREADS_MAX: usize = 8;
 const BATCH: u64 = 10;
 
 /// A check under way; dropped, it ends.
-pub struct Crew {
+pub struct WorkerPool {
     assignment: &'static Assignment,
     pub source: String,
     threads: Vec<Thread>,
@@ -25,14 +25,14 @@ pub struct Crew {
     pub passed: u64,
 }
 
-impl Crew {
+impl WorkerPool {
     /// `None` where the browser gives no thread.
     pub fn start(
         assignment: &'static Assignment,
         source: String,
         on_done: Callback<(usize, Option<Done>)>,
     ) -> Option<Self> {
-        let mut crew = Self {
+        let mut pool = Self {
             assignment,
             source,
             threads: Vec::new(),
@@ -43,8 +43,8 @@ impl Crew {
             failing: None,
             passed: 0,
         };
-        crew.order(0, Job::Calm)?;
-        Some(crew)
+        pool.order(0, Job::Calm)?;
+        Some(pool)
     }
 
     pub fn has_found(&self) -> bool {

@@ -1,6 +1,6 @@
 //! The result of a check on the page.
 
-use super::work::Finding;
+use super::worker::Finding;
 use crate::i18n::Lang;
 use crate::strings::HistoryStrings;
 use web_sys::Element;

@@ -1,24 +1,24 @@
 //! The page that checks a recorded history. A thread of the lab reads and searches it.
 
 mod examples;
-mod hand;
-mod shown;
-mod work;
+mod manual_order;
+mod result;
+mod worker;
 
-pub use work::{Post, check};
+pub use worker::{Post, check};
 
 use crate::histories::{DRAWN_MAX, LinModel, decoded};
 use crate::i18n::{Lang, fill};
 use crate::strings::{HistoryStrings, Strings};
 use crate::ui::lab::background::{Background, Said, Task};
 use examples::{EXAMPLES, FORMATS};
-use hand::{Hand, Move};
 use js_sys::Uint8Array;
+use manual_order::{Hand, Move};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     Element, File, HtmlElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
-use work::{Finding, News};
+use worker::{Finding, News};
 use yew::prelude::*;
 
 /// The largest history.
@@ -150,7 +150,7 @@ impl Component for HistoryPage {
         {
             // The result is there to read even if the browser refuses the focus.
             let _ = status.focus();
-            shown::reveal_core(&result);
+            result::reveal_core(&result);
         }
     }
 
@@ -266,7 +266,7 @@ impl HistoryPage {
         if text.len() + initial.len() > SHORT_KIB << 10 {
             return None;
         }
-        let history = work::read(&text, &model, &initial, &mut drop).ok()?;
+        let history = worker::read(&text, &model, &initial, &mut drop).ok()?;
         (history.operations() <= DRAWN_MAX).then(|| Hand::new(history))
     }
 
@@ -361,7 +361,7 @@ impl HistoryPage {
                 if !words.is_empty() {
                     <p class="quiet">{ words }</p>
                 }
-                { for problems.iter().map(|words| shown::problem(words)) }
+                { for problems.iter().map(|words| result::problem(words)) }
             </>
         }
     }
@@ -374,7 +374,7 @@ impl HistoryPage {
         let [operations, kib] = [DRAWN_MAX, SHORT_KIB].map(|most| most.to_string());
         html! {
             <>
-                { shown::explanation(finding, lang) }
+                { result::explanation(finding, lang) }
                 if let Some(hand) = &self.hand {
                     { hand.view(&ctx.link().callback(Msg::Moved), lang) }
                 } else {

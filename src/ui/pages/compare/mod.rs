@@ -1,7 +1,7 @@
 //! Side by side: runs that go through the same scenario on one clock, with the costs and benefits of each.
 
-mod own;
-mod shown;
+mod pasted_links;
+mod runs;
 
 use crate::i18n::Lang;
 use crate::lessons::{COMPARISONS, Comparison};
@@ -9,15 +9,15 @@ use crate::session::{Session, SideBySide, Tally};
 use crate::sim::Micros;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{Chunk, use_chunks};
+use crate::ui::deferred::Deferred;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::later::Later;
 use crate::ui::play::{Frames, Pace, STEPS_PER_FRAME, reduced_motion, speed_words};
 use crate::ui::route::{LessonRoute, Page};
 use crate::ui::stage::pick::toggled;
 use crate::ui::stage::{Painter, Pick, Stage};
 use kit::board::Staging;
-use own::Own;
-pub use shown::Shown;
+use pasted_links::Own;
+pub use runs::Shown;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub fn ComparePage(props: &PageProps) -> Html {
         "" => COMPARISONS[0].id,
         asked => asked,
     };
-    let lessons = shown::lessons(detail);
+    let lessons = runs::lessons(detail);
     let chunks: Vec<Chunk> = lessons.into_iter().map(Chunk::Lesson).collect();
     let coming = use_chunks(&chunks);
     let link = |comparison: &'static Comparison| {
@@ -287,8 +287,8 @@ impl Compare {
             <figure key={place} class="glimpse">
                 <figcaption><strong>{ name.to_owned() }</strong></figcaption>
                 <div class="stage">
-                    <Later><Stage staging={view.staging.clone()} lang={ctx.props().lang} painter={view.painter.clone()}
-                        on_pick={ctx.link().callback(move |pick| Msg::Pick(place, pick))} /></Later>
+                    <Deferred><Stage staging={view.staging.clone()} lang={ctx.props().lang} painter={view.painter.clone()}
+                        on_pick={ctx.link().callback(move |pick| Msg::Pick(place, pick))} /></Deferred>
                 </div>
             </figure>
         }

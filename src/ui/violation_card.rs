@@ -1,4 +1,4 @@
-//! The climax: when a property breaks, the stage explains what happened before anything else continues.
+//! The violation card: when a property breaks, the stage explains what happened before anything else continues.
 
 use super::act::Act;
 use super::icons::{Sign, icon};
@@ -16,7 +16,7 @@ static OVERDUE: Text = Text::new("Overdue: {0}", "迟迟没有实现：{0}");
 
 /// A property that has just broken.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Climax {
+pub struct Violation {
     /// Its [headline](Self::headline).
     pub name: AttrValue,
     /// What happened, in a sentence.
@@ -29,7 +29,7 @@ pub struct Climax {
     pub overdue: Option<&'static str>,
 }
 
-impl Climax {
+impl Violation {
     /// Says that a property failed. Its name alone, such as "Charged at most once", would say the opposite.
     pub fn headline(property: &PropertyView, lang: Lang) -> AttrValue {
         let words = match property.kind {
@@ -66,7 +66,7 @@ impl Climax {
 }
 
 /// A card showing the property that has just broken and the reader's options.
-pub fn climax_card(strings: &Strings, climax: &Climax, on: &Callback<Act>) -> Html {
+pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Act>) -> Html {
     let button = |class: &'static str, words: &'static str, act: Act| {
         html! {
             <button type="button" {class} onclick={on.reform(move |_: MouseEvent| act.clone())}>{ words }</button>
@@ -76,14 +76,14 @@ pub fn climax_card(strings: &Strings, climax: &Climax, on: &Callback<Act>) -> Ht
         <section class="climax" tabindex="-1" aria-labelledby="climax-name">
             { icon(Sign::Violated) }
             <div class="climax__words">
-                <h2 id="climax-name">{ &climax.name }</h2>
-                <p>{ &climax.sentence }</p>
+                <h2 id="climax-name">{ &violation.name }</h2>
+                <p>{ &violation.sentence }</p>
             </div>
             <p class="climax__acts">
-                { button("btn", strings.why, Act::Why(climax.record)) }
-                { button("btn", strings.climax_back, Act::SecondBack) }
-                { button("btn", strings.climax_share, Act::Share) }
-                { button("btn btn--primary", strings.climax_go_on, Act::GoOn) }
+                { button("btn", strings.why, Act::Why(violation.record)) }
+                { button("btn", strings.violation_back, Act::SecondBack) }
+                { button("btn", strings.violation_share, Act::Share) }
+                { button("btn btn--primary", strings.violation_go_on, Act::GoOn) }
             </p>
         </section>
     }

@@ -1,10 +1,12 @@
 //! Homework: every lesson's tasks, which are solved, and how to hand them in.
 
+pub(super) mod assignments;
+mod import_export;
+pub(super) mod storage;
+pub(super) mod task_row;
+
 use super::fold::Fold;
-use super::row::{Of, task_row};
-use super::transfer::Transfer;
-use super::words::{Words, use_words};
-use super::{assignments, known};
+use super::lesson_prose::{Words, use_words};
 use crate::homework::Solved;
 use crate::homework::file::{self, Homework};
 use crate::homework::syllabus::Syllabus;
@@ -19,6 +21,8 @@ use crate::ui::panels::tasks::may_go;
 use crate::ui::place;
 use crate::ui::route::{LessonRoute, Page};
 use crate::ui::store::use_other_tabs;
+use import_export::Transfer;
+use task_row::{Of, task_row};
 use yew::prelude::*;
 
 /// The properties of [`Tasks`].
@@ -48,12 +52,12 @@ pub fn Tasks(props: &Props) -> Html {
         let handed_in = handed_in.setter();
         Callback::from(move |runs| handed_in.set(Some(runs)))
     };
-    let kept = use_state(known::is_kept);
+    let kept = use_state(storage::is_kept);
     let draw = use_force_update();
     let changed = {
         let (kept, update) = (kept.setter(), draw.clone());
         Callback::from(move |()| {
-            kept.set(known::is_kept());
+            kept.set(storage::is_kept());
             update.force_update();
         })
     };
@@ -62,7 +66,7 @@ pub fn Tasks(props: &Props) -> Html {
         // The name may be another one now.
         Callback::from(move |()| handed_in.set(None))
     };
-    let homework = known::homework();
+    let homework = storage::homework();
     let signed = Homework {
         name: signed_name(),
         ..homework.clone()

@@ -1,7 +1,7 @@
 //! The workshop's assignments on the pages of homework and courses. Only their list is named here: anything more
 //! would bring the interpreter into this chunk.
 
-use super::row::{Of, handing_in};
+use super::task_row::{Of, handing_in};
 use crate::homework::Solved;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};

@@ -1,6 +1,6 @@
 //! Homework out of this browser and into it: a file to save, a file to take in, and forgetting it.
 
-use super::known::{self, Taken};
+use super::storage::{self, Taken};
 use crate::homework::file::{self, BYTES_MAX, Refusal};
 use crate::i18n::{Lang, Text, fill};
 use crate::strings::LabStrings;
@@ -92,7 +92,7 @@ fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>)
     let forget = {
         let (ask, tell) = (ask.clone(), tell.clone());
         move |_: MouseEvent| {
-            known::forget();
+            storage::forget();
             ask.emit(false);
             tell.emit((true, lab.forgotten.to_owned()));
         }
@@ -123,7 +123,7 @@ async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
         return (false, lab.import_unread.to_owned());
     };
     match file::read(&text) {
-        Ok(homework) => (true, taken_words(known::take(&homework).await, lang)),
+        Ok(homework) => (true, taken_words(storage::take(&homework).await, lang)),
         Err(Refusal::Oversized) => (false, lab.import_oversized.to_owned()),
         Err(Refusal::Foreign) => (false, lab.import_foreign.to_owned()),
         Err(Refusal::Newer) => (false, lab.import_newer.to_owned()),

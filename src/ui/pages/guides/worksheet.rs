@@ -1,11 +1,11 @@
 //! A lesson's sheet for students, to be printed: its questions and tasks, without answers.
 
-use super::address;
-use super::guide::print;
-use super::words::use_words;
+use super::print;
 use crate::i18n::{Lang, Text};
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
+use crate::ui::pages::address;
+use crate::ui::pages::lesson_prose::use_words;
 use crate::ui::panels::prose::{halves, prose_text};
 use crate::ui::route::LessonRoute;
 use yew::prelude::*;

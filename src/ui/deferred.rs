@@ -67,7 +67,7 @@ impl Slice {
     }
 }
 
-/// The properties of [`Later`].
+/// The properties of [`Deferred`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The content to render when this part's turn comes.
@@ -75,11 +75,11 @@ pub struct Props {
 }
 
 /// A part of the page that takes its time.
-pub struct Later {
+pub struct Deferred {
     here: bool,
 }
 
-impl Component for Later {
+impl Component for Deferred {
     type Message = ();
     type Properties = Props;
 

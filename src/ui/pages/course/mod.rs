@@ -1,9 +1,13 @@
 //! A course: the lessons that a teacher chose, limited to the parts chosen from each.
 
-use super::identity::Identity;
-use super::row::{Of, task_row};
-use super::words::{Words, use_words};
-use super::{assignments, known};
+pub(super) mod editor;
+mod lesson_editor;
+mod student_id;
+
+use super::homework::assignments;
+use super::homework::storage;
+use super::homework::task_row::{Of, task_row};
+use super::lesson_prose::{Words, use_words};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
@@ -17,6 +21,7 @@ use crate::ui::panels::tracks::FURTHER;
 use crate::ui::route::{LessonRoute, Page};
 use crate::ui::store::use_other_tabs;
 use crate::ui::{place, seat};
+use student_id::Identity;
 use yew::prelude::*;
 
 /// The properties of [`CoursePage`].
@@ -47,7 +52,7 @@ pub fn CoursePage(props: &Props) -> Html {
     use_effect_with(
         (props.query.clone(), course.is_ok()),
         |(query, is_course)| match is_course {
-            true => known::set_course(query),
+            true => storage::set_course(query),
             false if query.is_empty() => to_last(),
             false => {}
         },
@@ -68,7 +73,7 @@ pub fn CoursePage(props: &Props) -> Html {
 
 /// Goes on to the course that was opened last, if there is one.
 fn to_last() {
-    let query = known::course();
+    let query = storage::course();
     if let Some(window) = web_sys::window().filter(|_| !query.is_empty()) {
         let address = format!("#/{}?{query}", Page::Course.name());
         // Refused only while the page is being left anyway.

@@ -1,6 +1,5 @@
 //! One lesson in the course editor: whether the course has it, and which of its stories, tasks and variants.
 
-use super::sheet::asked;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
@@ -8,6 +7,7 @@ use crate::session::Params;
 use crate::strings::LabStrings;
 use crate::ui::course::Chosen;
 use crate::ui::map::minutes;
+use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::panels::prose::{Prose, prose_text};
 use crate::ui::route::Page;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The reader tries an order by hand.
 
-use super::shown::drawing;
+use super::result::drawing;
 use crate::histories::{Marks, Recording};
 use crate::i18n::{Lang, fill};
 use crate::strings::HistoryStrings;

@@ -18,7 +18,7 @@ pub const STYLE: &str = include_str!("../../../static/hall.css");
 
 impl LessonPage {
     /// Draws it.
-    pub(super) fn hall(&self) -> Html {
+    pub(super) fn presenter(&self) -> Html {
         html! {
             <>
                 <Sheet css={STYLE} />
@@ -87,11 +87,11 @@ impl LessonPage {
         }
     }
 
-    /// A question to the hall, in the caption's place. The story has it too, where that is shown.
+    /// A question to the audience, in the caption's place. The story has it too, where that is shown.
     fn question(&self) -> Html {
         match (&self.shown.prediction, self.reading.words) {
             (Some(question), Words::Here(prose))
-                if !self.panes.story && self.telling.question_seen =>
+                if !self.panes.story && self.story_state.question_seen =>
             {
                 self.asked(question, prose)
             }

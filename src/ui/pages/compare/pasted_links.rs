@@ -1,6 +1,6 @@
 //! Runs supplied by the reader: their links are pasted in and then stored in the page's URL.
 
-use super::{address, go_to, shown};
+use super::{address, go_to, runs};
 use crate::i18n::Lang;
 use crate::session::lesson_of;
 use crate::session::words::{link_value, link_words};
@@ -37,7 +37,7 @@ pub fn Own(props: &Props) -> Html {
             match links.collect::<Result<Vec<_>, _>>() {
                 Ok(links) => {
                     problem.set(String::new());
-                    go_to(&address(&shown::own(&links)));
+                    go_to(&address(&runs::own(&links)));
                 }
                 Err(error) => problem.set(link_words(&error, None, lang)),
             }

@@ -1,27 +1,19 @@
 //! The non-lesson pages: homework, a teacher's course and guides, and the broken variants. Their CSS loads with them,
 //! so that it does not delay a first visit.
 
-mod assignments;
-mod broken;
-mod choosing;
+mod broken_variants;
 mod compare;
-mod copy;
 mod course;
-mod famous;
+mod famous_failures;
 mod fold;
-mod guide;
+mod guides;
 mod history;
-mod identity;
-mod known;
-mod row;
-mod sheet;
-mod tasks;
-mod teach;
-mod transfer;
-mod words;
+mod homework;
+mod lesson_prose;
+mod loader;
 
-pub use broken::{Breaks, Case, case};
-pub(super) use copy::CopyButton;
+pub use broken_variants::{Breaks, Case, case};
+pub use loader::{PageLoader, Props};
 
 use crate::i18n::Lang;
 use crate::strings::Strings;
@@ -29,10 +21,10 @@ use crate::ui::chunks;
 use crate::ui::map::page_name;
 use crate::ui::place;
 use crate::ui::route::{LessonRoute, Page};
-use crate::ui::sheet::{LATER, Sheet};
+use crate::ui::sheet::{DEFERRED_STYLE, Sheet};
 use yew::prelude::*;
 
-const STYLE: &str = include_str!("../../../../static/pages.css");
+const STYLE: &str = include_str!("../../../static/pages.css");
 
 /// The pages that the bar's *Lab* stands for.
 const LAB: [Page; 3] = [Page::Broken, Page::Compare, Page::History];
@@ -49,7 +41,7 @@ pub struct Pages {
 
 /// The chunk of the pages.
 pub static PAGES: Pages = Pages {
-    style: LATER,
+    style: DEFERRED_STYLE,
     page: page_beside,
     check: history::check,
 };
@@ -57,15 +49,19 @@ pub static PAGES: Pages = Pages {
 /// A non-lesson page; `detail` is the rest of its URL.
 fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
     let content = match page {
-        Page::Tasks => html! { <tasks::Tasks {lang} query={detail.to_owned()} /> },
-        Page::Teach => html! { <teach::Teach {lang} /> },
+        Page::Tasks => html! { <homework::Tasks {lang} query={detail.to_owned()} /> },
+        Page::Teach => html! { <course::editor::Teach {lang} /> },
         Page::Course => html! { <course::CoursePage {lang} query={detail.to_owned()} /> },
-        Page::Guide if detail.is_empty() => guide::guides(lang),
-        Page::Guide => match chunks::entry(detail.strip_suffix(sheet::END).unwrap_or(detail)) {
-            Some(entry) if detail.ends_with(sheet::END) => {
-                html! { <sheet::Worksheet lesson={entry.about.id} {lang} /> }
+        Page::Guide if detail.is_empty() => guides::guides(lang),
+        Page::Guide => match chunks::entry(
+            detail
+                .strip_suffix(guides::worksheet::END)
+                .unwrap_or(detail),
+        ) {
+            Some(entry) if detail.ends_with(guides::worksheet::END) => {
+                html! { <guides::worksheet::Worksheet lesson={entry.about.id} {lang} /> }
             }
-            Some(entry) => html! { <guide::Guide lesson={entry.about.id} {lang} /> },
+            Some(entry) => html! { <guides::Guide lesson={entry.about.id} {lang} /> },
             None => nothing_here(lang),
         },
         Page::Compare => html! { <compare::ComparePage {lang} detail={detail.to_owned()} /> },
@@ -75,11 +71,11 @@ fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
             let variant = variant.to_owned();
             match chunks::entry(lesson) {
                 Some(entry) => {
-                    html! { <broken::Broken lesson={entry.about.id} {variant} {lang} /> }
+                    html! { <broken_variants::Broken lesson={entry.about.id} {variant} {lang} /> }
                 }
-                None if detail == famous::NAME => famous::famous(lang),
+                None if detail == famous_failures::NAME => famous_failures::famous(lang),
                 None if detail.is_empty() => {
-                    html! { <broken::Broken lesson="" {variant} {lang} /> }
+                    html! { <broken_variants::Broken lesson="" {variant} {lang} /> }
                 }
                 None => nothing_here(lang),
             }
@@ -88,7 +84,7 @@ fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
     html! {
         <div class="beside" data-page={page.name()}>
             <Sheet css={STYLE} />
-            if LAB.contains(&page) && detail != famous::NAME { { lab_links(page, lang) } }
+            if LAB.contains(&page) && detail != famous_failures::NAME { { lab_links(page, lang) } }
             { content }
         </div>
     }

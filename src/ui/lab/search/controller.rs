@@ -64,8 +64,8 @@ pub const EFFORTS: [Effort; 3] = [
     },
 ];
 
-/// The desk of a lesson.
-pub struct Desk {
+/// The controller of the search in one lesson.
+pub struct Controller {
     pub property: Option<String>,
     pub effort: usize,
     pub is_every: bool,
@@ -93,7 +93,7 @@ pub struct Desk {
     jobs: u32,
 }
 
-impl Default for Desk {
+impl Default for Controller {
     fn default() -> Self {
         Self {
             property: None,
@@ -126,7 +126,7 @@ impl Default for Desk {
     }
 }
 
-impl Desk {
+impl Controller {
     pub fn choose(&mut self, choice: Choice) {
         match choice {
             Choice::Property(property) => self.property = property,
@@ -285,8 +285,14 @@ impl Desk {
 }
 
 /// Begins a job from the run of a link.
-pub fn start(desk: &Rc<RefCell<Desk>>, job: Job, lesson: &str, link: Option<String>, lang: Lang) {
-    let mut own = desk.borrow_mut();
+pub fn start(
+    controller: &Rc<RefCell<Controller>>,
+    job: Job,
+    lesson: &str,
+    link: Option<String>,
+    lang: Lang,
+) {
+    let mut own = controller.borrow_mut();
     own.stop();
     own.trouble = None;
     let Some(link) = link else {
@@ -303,32 +309,35 @@ pub fn start(desk: &Rc<RefCell<Desk>>, job: Job, lesson: &str, link: Option<Stri
     own.began_ms = Date::now();
     own.jobs += 1;
     let jobs = own.jobs;
-    let tell = move |desk: &Rc<RefCell<Desk>>, change: &mut dyn FnMut(&mut Desk)| {
+    let tell = move |controller: &Rc<RefCell<Controller>>,
+                     change: &mut dyn FnMut(&mut Controller)| {
         let redraw = {
-            let mut desk = desk.borrow_mut();
-            if desk.jobs != jobs {
+            let mut controller = controller.borrow_mut();
+            if controller.jobs != jobs {
                 return;
             }
-            change(&mut desk);
-            desk.redraw.clone()
+            change(&mut controller);
+            controller.redraw.clone()
         };
         if let Some(redraw) = redraw {
             redraw.emit(());
         }
     };
-    let (of_said, of_error) = (desk.clone(), desk.clone());
+    let (of_said, of_error) = (controller.clone(), controller.clone());
     let background = Background::start(
         &task,
         move |said| {
             let mut said = Some(said);
-            tell(&of_said, &mut |desk| {
-                said.take().into_iter().for_each(|said| desk.take(said))
+            tell(&of_said, &mut |controller| {
+                said.take()
+                    .into_iter()
+                    .for_each(|said| controller.take(said))
             });
         },
         move || {
-            tell(&of_error, &mut |desk| {
-                desk.stop();
-                desk.trouble = Some(Trouble::NoThread);
+            tell(&of_error, &mut |controller| {
+                controller.stop();
+                controller.trouble = Some(Trouble::NoThread);
             });
         },
     );
