@@ -197,4 +197,8 @@ tables! {
     part_build: "Build", "搭规则";
     part_variants: "Variants", "变体";
     part_setup: "Set-up", "设置";
+    close: "Close", "关闭";
+    node: "Node", "节点";
+    now: "now", "现在";
+    inspector: "Inspector", "检查面板";
 }

@@ -36,7 +36,6 @@ tables! {
     share: "Share", "分享";
     presenter: "Presenter mode", "演示模式";
     help: "Help", "帮助";
-    close: "Close", "关闭";
 
     // Not found, loading, missing content
     lesson_coming: "Loading the lesson…", "正在加载课程……";
@@ -130,7 +129,6 @@ tables! {
 
     // The stage
     stage_name: "Stage: servers, clients and messages", "舞台：服务器、客户端与消息";
-    node: "Node", "节点";
 
     // Faults
     faults: "Faults", "故障";
@@ -162,11 +160,9 @@ tables! {
     error_too_many: "There are too many already. Stop some first.", "数量已达上限，请先停掉一些。";
 
     // Inspector
-    inspector: "Inspector", "检查面板";
     inspector_open: "Look inside", "看看内部";
     inspector_close: "Close the inside view", "关闭内部视图";
     why: "Why?", "为什么？";
-    now: "now", "现在";
 
     // Story
     story: "Story", "讲解";
@@ -189,7 +185,6 @@ tables! {
     end_variant: "Remove a rule: {0}", "去掉一条规则：{0}";
     end_build: "Build the rule: {0}", "搭规则：{0}";
     end_lesson: "Next lesson: {0}", "下一课：{0}";
-    coach: "Click a node, a link or a message to break it.", "点击节点、链路或消息，就能让它出故障。";
     violation_go_on: "Go on", "继续";
     violation_back: "Back a second", "退回一秒";
     violation_share: "Share this", "分享这一刻";

@@ -47,7 +47,7 @@ pub fn Dialog(props: &Props) -> Html {
                 <header class="dialog__head">
                     <h2 id="dialog-title">{ &props.title }</h2>
                     <button type="button" class="btn btn--quiet btn--icon" data-close="true"
-                        aria-label={strings.close}>
+                        aria-label={strings.more().close}>
                         { icon(Sign::Close) }
                     </button>
                 </header>

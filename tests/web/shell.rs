@@ -109,7 +109,7 @@ async fn help_opens_and_its_switch_turns_the_keys_off() {
     press(&app.root, "?").await;
     assert!(app.one("dialog").has_attribute("open"));
     app.click("dialog input[type=checkbox]").await;
-    click(&app.named(EN.close)).await;
+    click(&app.named(EN.more().close)).await;
     // The browser tells of the closing in a task of its own.
     wait_ms(50).await;
     assert!(app.all("dialog").is_empty());

@@ -66,7 +66,7 @@ pub fn Panel(props: &Props) -> Html {
         <dialog ref={panel} open=true {class} aria-labelledby="aside-title">
             <header class="dialog__head">
                 <h2 id="aside-title">{ &props.title }</h2>
-                <button type="button" class="btn btn--quiet btn--icon" aria-label={strings.close} onclick={close}>
+                <button type="button" class="btn btn--quiet btn--icon" aria-label={strings.more().close} onclick={close}>
                     { icon(Sign::Close) }
                 </button>
             </header>

@@ -89,7 +89,7 @@ pub fn PartitionPanel(props: &PartitionProps) -> Html {
                 </div>
                 <table>
                     <thead><tr>
-                        <th scope="col">{ strings.node }</th>
+                        <th scope="col">{ strings.more().node }</th>
                         { for LETTERS.iter().map(|letter| html! { <th scope="col">{ letter }</th> }) }
                         <th scope="col">{ words::NO_GROUP.get(lang) }</th>
                     </tr></thead>

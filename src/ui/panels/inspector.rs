@@ -129,12 +129,12 @@ pub fn Inspector(props: &Props) -> Html {
         _ => inspector_tab(prefs.lang(), props, open, &searching),
     };
     html! {
-        <aside class={classes!("inspector", is_wide.then_some("inspector--wide"))} aria-label={strings.inspector}>
+        <aside class={classes!("inspector", is_wide.then_some("inspector--wide"))} aria-label={strings.more().inspector}>
             { wide }
             if !props.why.is_empty() {
                 { why_card(strings, &props.why, &props.on) }
             }
-            <Tabs label={strings.inspector} {tabs} selected={*selected} {on_select}>
+            <Tabs label={strings.more().inspector} {tabs} selected={*selected} {on_select}>
                 { content }
             </Tabs>
         </aside>

@@ -83,7 +83,7 @@ pub fn now(lang: Lang, fields: &[Field], now: Micros) -> Html {
     if now < first.axis.from || now > first.axis.until {
         return Html::default();
     }
-    let words = format!("{} {now}", Strings::of(lang).now);
+    let words = format!("{} {now}", MoreStrings::of(lang).now);
     let (along, room) = (first.along(now), width(&words, LETTERS));
     let (x, y) = match first.across {
         true => (
