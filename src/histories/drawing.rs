@@ -4,10 +4,12 @@
 //! label. Colours are presentation attributes. A file therefore needs no style sheet, and the page can
 //! override them under a strict content security policy.
 
+// Text from a history never goes into an attribute.
 use super::{LISTED_MAX, Recording, Row, verdict_name};
 use crate::checks::linearizable::Verdict;
 use crate::i18n::{Lang, say};
 use crate::strings::HistoryStrings;
+use html_escape::encode_text as escaped;
 
 /// A history of up to so many operations is drawn whole. A longer one is drawn as an excerpt.
 pub const DRAWN_MAX: usize = 100;
@@ -154,7 +156,7 @@ impl Bar {
         let [x, right] = self.edges;
         let (y, width) = (middle - BAR / 2, right - x);
         let dashes = self.row.returned_line.map_or("5 3", |_| "none");
-        let name = escaped(&self.row.name(lang));
+        let name = escaped(&self.row.name(lang)).into_owned();
         let label = text(x + GAP, middle, &self.label);
         format!(
             "<g class='lanes__{class}'><title>{name}</title>\
@@ -193,11 +195,4 @@ fn text_width(text: &str) -> usize {
 
 fn text(x: usize, middle: usize, words: &str) -> String {
     format!("<text x='{x}' y='{}'>{}</text>", middle + 4, escaped(words))
-}
-
-/// Escapes the content of an element. Text from a history never goes into an attribute.
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }

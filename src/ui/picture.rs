@@ -8,6 +8,7 @@ use crate::scene::width;
 use crate::session::Session;
 use crate::strings::{DiagramStrings, Strings};
 use crate::ui::stage::px;
+use html_escape::encode_double_quoted_attribute as escaped;
 use js_sys::{Array, encode_uri_component};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -232,7 +233,8 @@ pub fn drawn(drawing: &Element, caption: &str) -> Option<Drawn> {
     let (letters, line) = (wide.max(WIDTH_MIN) * LETTERS, wide.max(WIDTH_MIN) * LINE);
     let lines = lines(caption, letters, wide - 2.0 * letters);
     let size = (wide, high + line * (lines.len() as f64 + 0.6));
-    let font = escaped(&style.get_property_value("font-family").ok()?);
+    let font = style.get_property_value("font-family").ok()?;
+    let font = escaped(&font);
     let ink = style.get_property_value("color").ok()?;
     let ground = ground(&window, drawing);
     let (width, height) = (px(size.0), px(size.1));
@@ -338,10 +340,4 @@ fn value(style: &CssStyleDeclaration, name: &str) -> String {
         CLEAR => "none".to_owned(),
         _ => value.replace("px", ""),
     }
-}
-
-/// A text as XML has it.
-fn escaped(text: &str) -> String {
-    let text = text.replace('&', "&amp;").replace('<', "&lt;");
-    text.replace('>', "&gt;").replace('"', "&quot;")
 }

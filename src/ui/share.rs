@@ -11,6 +11,7 @@ use crate::session::export::Format;
 use crate::sim::{Micros, digest_hex};
 use crate::strings::Strings;
 use crate::strings::values;
+use html_escape::encode_double_quoted_attribute as escaped;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -136,8 +137,8 @@ fn Addresses(props: &AddressProps) -> Html {
     };
     let frame = format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{FRAME_HEIGHT}\"></iframe>",
-        with_said(&props.embed).replace('&', "&amp;"),
-        props.title
+        escaped(&with_said(&props.embed)),
+        escaped(&props.title)
     );
     let most = CHARS_MAX.to_string();
     html! {

@@ -1,8 +1,9 @@
 //! The URLs of the site's pages, and their metadata for search engines and chat apps.
 
+use html_escape::encode_double_quoted_attribute as escaped;
 use std::fmt::Write as _;
 
-use crate::pages::{HOME, OEMBED, PICTURES, Snapshot, escaped};
+use crate::pages::{HOME, OEMBED, PICTURES, Snapshot};
 
 /// A placeholder for the site root in URLs, used until the page's depth is known.
 pub const ROOT: &str = "@root/";

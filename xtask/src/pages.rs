@@ -6,6 +6,7 @@
 //!
 //! A second renderer, on this side, could disagree with the page's own, whose components need a DOM.
 
+use html_escape::encode_double_quoted_attribute as escaped;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
@@ -319,13 +320,6 @@ fn reading(text: &str, lang: &str) -> String {
         }
     }
     out + "</section>"
-}
-
-/// A text within HTML.
-pub fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -1,5 +1,14 @@
 //! The query of an address: its values, and the percent-encoding of texts in it.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// All but the unreserved characters of RFC 3986. Stored course addresses depend on this set.
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'_')
+    .remove(b'.')
+    .remove(b'~');
+
 /// The value of a key in a query; an empty one counts as absent.
 pub fn value<'a>(query: &'a str, key: &str) -> Option<&'a str> {
     query
@@ -11,28 +20,39 @@ pub fn value<'a>(query: &'a str, key: &str) -> Option<&'a str> {
 
 /// Percent-encodes text for use in an address.
 pub fn encoded(text: &str) -> String {
-    let byte = |byte: u8| match byte {
-        b'-' | b'_' | b'.' | b'~' => char::from(byte).to_string(),
-        _ if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(byte).collect()
+    utf8_percent_encode(text, ENCODED).to_string()
 }
 
 /// The text that was [`encoded`]; `None` when it is damaged.
 pub fn decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        rest = after;
-        if *first != b'%' {
-            bytes.push(*first);
-            continue;
-        }
-        let (digits, after) = rest.split_at_checked(2)?;
-        let digit = |digit: u8| char::from(digit).to_digit(16);
-        bytes.push(u8::try_from(digit(digits[0])? * 16 + digit(digits[1])?).ok()?);
-        rest = after;
+    let bytes: Vec<u8> = percent_decode_str(text).collect();
+    // The library lets a `%` without two digits stand, but here it means a cut address. Each good one saves two bytes.
+    let escapes = text.bytes().filter(|byte| *byte == b'%').count();
+    if bytes.len() + 2 * escapes != text.len() {
+        return None;
     }
     String::from_utf8(bytes).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_but_the_unreserved_characters_are_encoded() {
+        let (text, stored) = (
+            "aZ09-_.~ +%&=;:/*中",
+            "aZ09-_.~%20%2B%25%26%3D%3B%3A%2F%2A%E4%B8%AD",
+        );
+        assert_eq!(encoded(text), stored);
+        assert_eq!(decoded(stored).as_deref(), Some(text));
+        assert_eq!(decoded("a+%2b中").as_deref(), Some("a++中"));
+    }
+
+    #[test]
+    fn a_damaged_escape_is_refused() {
+        for text in ["%", "a%2", "%zz", "%%41", "%+1", "%中", "%E4%B8"] {
+            assert_eq!(decoded(text), None, "{text}");
+        }
+    }
 }

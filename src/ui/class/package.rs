@@ -6,6 +6,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
 use crate::strings::Strings;
 use crate::ui::{chunks, place};
+use html_escape::encode_double_quoted_attribute as escaped;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -142,8 +143,8 @@ fn is_needed(file: &str, syllabus: &Syllabus) -> bool {
 
 /// The site's page, told which course it holds and where links lead: the LMS's own addresses open for nobody else.
 fn marked(page: &str, syllabus: &Syllabus) -> String {
-    let plain = |text: &str| text.replace('&', "&amp;").replace('"', "&quot;");
-    let (course, site) = (plain(&syllabus.query()), plain(&place::site()));
+    let (course, site) = (syllabus.query(), place::site());
+    let (course, site) = (escaped(&course), escaped(&site));
     page.replacen(
         "<html ",
         &format!("<html data-package=\"{course}\" data-public=\"{site}\" "),

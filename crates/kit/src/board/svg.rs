@@ -179,7 +179,7 @@ impl Svg {
         } else {
             ""
         };
-        let words = words.replace('&', "&amp;").replace('<', "&lt;");
+        let words = html_escape::encode_text_minimal(words);
         self.text += &format!(
             "<text class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{more}>{words}</text>"
         );
