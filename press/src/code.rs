@@ -7,8 +7,7 @@
 //! of one part. A function that cites nothing inherits the citations in the first sentence of its file, or else links
 //! to the paper as a whole.
 
-use crate::rust::{self, file_doc, highlighted};
-use html_escape::encode_double_quoted_attribute as escaped;
+use crate::rust::{self, escaped, file_doc, highlighted};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;

@@ -1,7 +1,6 @@
 //! Reads Rust source for the Code tab, using the compiler's own lexer to find functions, test-only code and the
 //! tokens to highlight.
 
-use html_escape::encode_double_quoted_attribute as escaped;
 use ra_ap_rustc_lexer::{FrontmatterAllowed, LiteralKind, TokenKind, tokenize};
 use std::ops::Range;
 
@@ -82,6 +81,11 @@ fn class(token: &Token, next: Option<TokenKind>) -> Option<char> {
         },
         _ => return None,
     })
+}
+
+/// The text with the characters escaped that HTML gives a meaning.
+pub fn escaped(text: &str) -> String {
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
 /// A function with its body, and the comments and attributes before it.
