@@ -1,7 +1,11 @@
-//! Every public path of release 0.1.0. These tests pass by compiling: a name that moves must be re-exported.
-#![allow(unused_imports)]
+//! Every public path of release 0.1.0, and in `v0_1_1` of the next.
+//!
+//! These tests pass by compiling: a name that moves must be re-exported.
+#![allow(unused_imports, deprecated)]
 
 mod protocols;
+#[rustfmt::skip]
+mod v0_1_1;
 
 const _: () = {
     use netsplit::checks::{Kind, Mark, Monitor, Signal, Verdict, Watch, sometimes};
