@@ -2,6 +2,8 @@
 
 use std::fs;
 use std::process::Command;
+use std::thread;
+use std::time::{Duration, Instant};
 
 use crate::run;
 use crate::tree::Tree;
@@ -14,6 +16,11 @@ pub const RUST: [&str; 5] = [
     "rust-web-llvm",
     "rust-web-clippy",
 ];
+
+/// How long to wait while another program holds one of apt's locks. A new system's first update can take minutes.
+const LOCK_WAIT_MAX: Duration = Duration::from_secs(10 * 60);
+/// The time between two tries.
+const LOCK_PAUSE: Duration = Duration::from_secs(5);
 
 /// The systems whose packages set-up knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,11 +123,77 @@ pub fn as_root(tree: &Tree, program: &str) -> Result<Command, String> {
     Ok(sudo)
 }
 
-/// apt-get without questions. `env` sets the variable for that, since sudo passes none on.
+/// apt-get without questions, and in English for [`is_about_a_lock`]. `env` sets the variables, since sudo passes none on.
 fn apt_get(tree: &Tree, arguments: &[&str]) -> Result<(), String> {
     let mut command = as_root(tree, "env")?;
-    command.args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "-q"]);
-    run::stream(command.args(arguments))
+    command.args([
+        "LC_ALL=C",
+        "DEBIAN_FRONTEND=noninteractive",
+        "apt-get",
+        "-q",
+    ]);
+    when_unlocked(
+        command.args(arguments),
+        LOCK_PAUSE,
+        LOCK_WAIT_MAX,
+        &mut run::tell,
+    )
+}
+
+/// Runs apt-get, and again after each `pause` while another program holds one of its locks.
+///
+/// apt's own `DPkg::Lock::Timeout` waits for dpkg's locks only, not for those of the lists and the downloads.
+fn when_unlocked(
+    apt_get: &mut Command,
+    pause: Duration,
+    wait_max: Duration,
+    tell: &mut dyn FnMut(&str),
+) -> Result<(), String> {
+    let (started, seconds_max) = (Instant::now(), wait_max.as_secs());
+    let (mut said, mut heartbeat) = (Vec::new(), None);
+    loop {
+        let mut lock = None;
+        // What the first try said is not repeated by the later ones.
+        let is_first = heartbeat.is_none();
+        let mut on_line = |line: &str| {
+            if is_about_a_lock(line) {
+                lock = Some(line.to_owned());
+            }
+            if is_first {
+                said.push(line.to_owned());
+            }
+            if is_first || !said.iter().any(|earlier| earlier == line) {
+                tell(line);
+            }
+        };
+        let succeeded = match is_first {
+            true => run::watch(apt_get, on_line)?,
+            false => run::lines(apt_get, &mut on_line)
+                .map_err(|error| format!("apt-get could not run: {error}"))?,
+        };
+        let lock = match (succeeded, lock) {
+            (true, _) => return Ok(()),
+            (false, None) => return Err("apt-get failed; its own words are above".into()),
+            (false, Some(lock)) => lock,
+        };
+        if started.elapsed() >= wait_max {
+            return Err(format!(
+                "another program still holds apt's lock after {seconds_max} s. Let it finish, then run this again.\n  {lock}"
+            ));
+        }
+        if is_first {
+            tell(&format!(
+                "    Another program holds apt's lock, perhaps the system's updater. Waiting for up to {seconds_max} s."
+            ));
+            heartbeat = Some(run::Heartbeat::start("waiting for apt"));
+        }
+        thread::sleep(pause);
+    }
+}
+
+/// Whether apt-get says that a lock is held. For a lock that it may not open, it says "Could not open lock file".
+fn is_about_a_lock(line: &str) -> bool {
+    line.starts_with("E: Could not get lock ")
 }
 
 #[cfg(test)]
@@ -154,5 +227,71 @@ mod tests {
         let version = "rustc 1.96.0\nrelease: 1.96.0\nLLVM version: 22.1.8\n";
         assert_eq!(linker(version).as_deref(), Some("lld-22"));
         assert_eq!(linker("rustc 1.96.0\n"), None);
+    }
+
+    #[cfg(unix)]
+    mod locks {
+        use super::*;
+
+        const HELD: &str =
+            "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)";
+
+        /// Runs a stand-in for apt-get that fails with `error` so many times: the result, the tries, and what was told.
+        fn tried(
+            error: &str,
+            failures: usize,
+            wait_max_s: u64,
+        ) -> (Result<(), String>, usize, Vec<String>) {
+            let name = format!(
+                "netsplit-apt-{}-{:?}",
+                std::process::id(),
+                thread::current().id()
+            );
+            let tries = std::env::temp_dir().join(name);
+            let script = r#"echo >> "$0"; [ $(wc -l < "$0") -gt "$1" ] || { echo "$2" >&2; exit 100; }; echo Done"#;
+            let mut stand_in = Command::new("sh");
+            stand_in
+                .args(["-c", script])
+                .arg(&tries)
+                .args([&failures.to_string(), error]);
+            let (pause, wait_max) = (Duration::from_millis(10), Duration::from_secs(wait_max_s));
+            let mut told = Vec::new();
+            let result = when_unlocked(&mut stand_in, pause, wait_max, &mut |line| {
+                told.push(line.to_owned())
+            });
+            let count = fs::read(&tries).unwrap().len();
+            fs::remove_file(tries).unwrap();
+            (result, count, told)
+        }
+
+        #[test]
+        fn a_held_lock_is_waited_for_and_announced_once() {
+            let (result, tries, told) = tried(HELD, 3, 600);
+            assert_eq!((result, tries), (Ok(()), 4));
+            assert_eq!((told.len(), &*told[0], &*told[2]), (3, HELD, "Done"));
+            assert!(told[1].ends_with("Waiting for up to 600 s."), "{told:?}");
+            assert_eq!(tried(HELD, 0, 600), (Ok(()), 1, vec!["Done".to_owned()]));
+        }
+
+        #[test]
+        fn a_lock_that_stays_is_given_up_with_its_holder() {
+            let problem = tried(HELD, 1_000_000, 1).0.unwrap_err();
+            assert!(
+                problem.contains("after 1 s") && problem.ends_with(HELD),
+                "{problem}"
+            );
+        }
+
+        #[test]
+        fn other_failures_are_not_tried_again() {
+            for error in [
+                "E: Unable to locate package chromium",
+                "E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)",
+            ] {
+                let (result, tries, told) = tried(error, 1, 600);
+                assert!(result.is_err());
+                assert_eq!((tries, told), (1, vec![error.to_owned()]));
+            }
+        }
     }
 }
