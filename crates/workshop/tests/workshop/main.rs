@@ -7,5 +7,6 @@ mod errors;
 mod hostile;
 mod ladder;
 mod language;
+mod released;
 mod runs;
 mod texts;
