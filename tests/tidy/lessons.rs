@@ -11,8 +11,12 @@ const TOLD: &str = "every lesson is told in English and Chinese, or half its rea
 const SCRIPTS: &str = "a script that a lesson includes itself is in the page, where every first \
     visit waits for it: the kit's `script!`, `task!` and `mistake!` keep it out";
 const LANGUAGES: [&str; 2] = ["en.md", "zh-CN.md"];
+/// The template's folder, and that of a copy of it.
+const TEMPLATE: &str = "xtask/template/";
+const COPY: &str = "lessons/my-protocol/";
 
-/// Folders of lessons that are not listed, or lack a language. `files` is the whole house.
+/// Folders of lessons that are not listed or lack a language, and what a copy of the template would break. `files` is
+/// the whole house.
 pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
     let list = files
         .iter()
@@ -45,7 +49,26 @@ pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
             }
         }
     }
+    all.extend(
+        files
+            .iter()
+            .flat_map(|(path, text)| in_template(path, text)),
+    );
     all
+}
+
+/// What a file of the template would break in a lesson's folder, besides what it breaks where it is.
+fn in_template(path: &str, text: &str) -> Vec<Breach> {
+    let Some(inside) = path.strip_prefix(TEMPLATE) else {
+        return Vec::new();
+    };
+    let known = super::breaches(path, text);
+    let copied = super::breaches(&format!("{COPY}{inside}"), text).into_iter();
+    let here = copied.map(|breach| Breach {
+        path: path.to_owned(),
+        ..breach
+    });
+    here.filter(|breach| !known.contains(breach)).collect()
 }
 
 /// Files that a lesson includes by itself.
@@ -114,6 +137,14 @@ mod tests {
         check("lessons/raft/tests/lesson/main.rs", &[]);
         check("crates/kit/src/parts/tables.rs", &[]);
         check("src/cli/run.rs", &[]);
+    }
+
+    #[test]
+    fn the_template_is_held_to_the_rules_of_lessons() {
+        let path = format!("{TEMPLATE}src/story.rs");
+        let found = breaches(&[(path.clone(), "include_str!(\"a.txt\");".to_owned())]);
+        let found: Vec<_> = found.iter().map(|b| (&b.path, b.rule)).collect();
+        assert_eq!(found, [(&path, SCRIPTS)]);
     }
 
     #[test]

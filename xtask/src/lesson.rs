@@ -1,5 +1,8 @@
-//! `new-lesson`: a small whole lesson to start from, listed and tested like any other.
+//! `new-lesson`: a copy of the template under another name, listed and tested like any other lesson.
+//!
+//! The template is a member of the workspace, so it is linted and tested as it stands. Only its name changes here.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -9,46 +12,26 @@ use crate::run;
 use crate::setup;
 use crate::tree::Tree;
 
-/// A file of the template, relative to the lesson's folder.
-macro_rules! template {
-    ($($file:literal),* $(,)?) => {
-        [$(($file, include_str!(concat!("../template/", $file)))),*]
-    };
-}
+/// The template's folder. It is outside `lessons/`, so the site leaves it out.
+const TEMPLATE: &str = "xtask/template";
+/// Its name. With two words, each form of [`Names`] is a different text.
+const TEMPLATE_ID: &str = "my-protocol";
+/// The minutes of its story.
+const TEMPLATE_MINUTES: usize = 10;
 
-/// The files created in the lesson's folder.
-const FILES: [(&str, &str); 20] = template![
-    "src/lib.rs",
-    "src/protocol/mod.rs",
-    "tests/lesson/main.rs",
-    "src/setup.rs",
-    "src/view.rs",
-    "src/words.rs",
-    "src/properties.rs",
-    "src/story.rs",
-    "defined.en.txt",
-    "defined.zh-CN.txt",
-    "glossary.txt",
-    "en.md",
-    "zh-CN.md",
-    "scripts/crash.txt",
-    "scripts/lost.txt",
-    "scripts/passed-over.txt",
-    "scripts/passed-over.tempting.txt",
-    "scripts/taken-twice.txt",
-    "scripts/taken-twice.tempting.txt",
-    "scripts/variant.takes-all.txt",
-];
-/// Its `Cargo.toml`. Under that name, cargo would take the template for a package.
-const OWN_MANIFEST: &str = include_str!("../template/manifest.toml");
 /// The lists that a lesson is in.
-pub const MANIFEST: &str = "Cargo.toml";
-pub const LESSONS: &str = "src/lessons/mod.rs";
-/// The tests that record a lesson's runs, in order: the second reads the output of the first.
-const RECORDING: [&str; 3] = [
-    "tasks::the_links_of_stored_runs_are_those_in_the_file",
-    "replay::its_runs_are_the_same_on_every_target",
-    "measure::experiments_give_the_numbers_that_are_recorded",
+const MANIFEST: &str = "Cargo.toml";
+const LESSONS: &str = "src/lessons/mod.rs";
+const STORIES: &str = "src/lessons/stories.rs";
+const QUESTIONS: &str = "src/ui/map/questions.rs";
+
+/// A lesson's records and the tests that write them, in order: the second reads the first. They are not copied, since
+/// a link holds its lesson's name.
+#[rustfmt::skip]
+const RECORDS: [(&str, &str); 3] = [
+    ("runs.txt", "tasks::the_links_of_stored_runs_are_those_in_the_file"),
+    ("digests.txt", "replay::its_runs_are_the_same_on_every_target"),
+    ("measured.txt", "measure::experiments_give_the_numbers_that_are_recorded"),
 ];
 
 /// The names of a lesson.
@@ -74,45 +57,23 @@ impl Names {
         }
     }
 
-    fn filled(&self, template: &str) -> String {
-        template
-            .replace("__id__", &self.id)
-            .replace("__name__", &self.snake)
-            .replace("__Name__", &self.pascal)
-            .replace("__Title__", &self.title)
+    /// A text of the template with these names for its own.
+    fn renamed(&self, text: &str) -> String {
+        let template = Self::of(TEMPLATE_ID);
+        text.replace(&template.id, &self.id)
+            .replace(&template.snake, &self.snake)
+            .replace(&template.pascal, &self.pascal)
+            .replace(&template.title, &self.title)
     }
-}
-
-/// The title of a new lesson.
-pub fn title(id: &str) -> String {
-    Names::of(id).title
 }
 
 /// Writes the lesson, lists it, and has the tests record its runs.
 pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
-    if plan::is_reserved(id) {
-        return Err(format!(
-            "`{id}` names a part of the page: choose another name; nothing was written"
-        ));
+    let files = files(tree, id).map_err(|problem| format!("{problem}; nothing was written"))?;
+    for (file, text) in files {
+        put(&tree.path(&file), &text)?;
     }
-    let names = Names::of(id);
-    let (folder, package) = (tree.path("lessons").join(id), format!("lesson-{id}"));
-    let manifest = depending(&tree.read(MANIFEST)?, id)?;
-    let lessons = in_table(&tree.read(LESSONS)?, &names)?;
-    if folder.exists()
-        || tree
-            .path(&format!("crates/engine/src/protocols/{}.rs", names.snake))
-            .exists()
-    {
-        return Err(format!(
-            "there is a lesson or a protocol `{id}` already; nothing was written"
-        ));
-    }
-    for (file, template) in FILES.into_iter().chain([(MANIFEST, OWN_MANIFEST)]) {
-        put(&folder.join(file), &names.filled(template))?;
-    }
-    put(&tree.path(MANIFEST), &manifest)?;
-    put(&tree.path(LESSONS), &lessons)?;
+    let package = format!("lesson-{id}");
     // The formatting depends on the names that were substituted.
     if let Some(words) = setup::rustfmt(tree) {
         run::stream(
@@ -125,7 +86,7 @@ pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
         &format!("The lesson {id}"),
         "the tests record its runs, so that they can tell when one changes",
     );
-    for test in RECORDING {
+    for (file, test) in RECORDS {
         let mut cargo = tree.command("cargo");
         cargo.args(["test", "--quiet", "--package", &package, "--test", "lesson"]);
         run::stream(
@@ -133,11 +94,90 @@ pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
                 .args(["--", "--exact", test])
                 .env("NETSPLIT_WRITE", "1"),
         )?;
+        // Cargo also succeeds when no test has that name.
+        tree.read(&format!("lessons/{id}/{file}"))?;
     }
     run::say(&format!(
         "The lesson is in lessons/{id}/: make it yours. `trunk serve` shows it, and `cargo test -p {package}` tests it."
     ));
     Ok(())
+}
+
+/// The text of every file that a new lesson adds or changes, by its path in the checkout.
+fn files(tree: &Tree, id: &str) -> Result<BTreeMap<String, String>, String> {
+    let names = Names::of(id);
+    if plan::is_reserved(id) {
+        return Err(format!(
+            "`{id}` names a part of the page: choose another name"
+        ));
+    }
+    if id == TEMPLATE_ID {
+        return Err(format!("`{id}` names the template: choose another name"));
+    }
+    let protocol = format!("crates/engine/src/protocols/{}.rs", names.snake);
+    if tree.path("lessons").join(id).exists() || tree.path(&protocol).exists() {
+        return Err(format!("there is a lesson or a protocol `{id}` already"));
+    }
+    let mut files = BTreeMap::new();
+    for file in template_files(tree, "")? {
+        let text = tree.read(&format!("{TEMPLATE}/{file}"))?;
+        files.insert(format!("lessons/{id}/{file}"), names.renamed(&text));
+    }
+    files.insert(MANIFEST.to_owned(), depending(&tree.read(MANIFEST)?, id)?);
+    for (file, opening, row) in rows(&names) {
+        let listed = with_last_row(&tree.read(file)?, opening, &row);
+        let problem = || format!("{file} has no list `{opening}` to add the lesson to");
+        files.insert(file.to_owned(), listed.ok_or_else(problem)?);
+    }
+    Ok(files)
+}
+
+/// The files below a folder of the template, relative to the template, without records and hidden files.
+fn template_files(tree: &Tree, folder: &str) -> Result<Vec<String>, String> {
+    let path = tree.path(TEMPLATE).join(folder);
+    let mut files = Vec::new();
+    for entry in fs::read_dir(&path).map_err(|error| told(&path, &error))? {
+        let entry = entry.map_err(|error| told(&path, &error))?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if name.starts_with('.') || RECORDS.iter().any(|(record, _)| *record == name) {
+            continue;
+        }
+        match entry.path().is_dir() {
+            true => files.extend(template_files(tree, &format!("{folder}{name}/"))?),
+            false => files.push(format!("{folder}{name}")),
+        }
+    }
+    Ok(files)
+}
+
+/// A lesson's row in each list in Rust: the file, the start of the line that opens the list, and the row.
+fn rows(Names { id, snake, .. }: &Names) -> [(&'static str, &'static str, String); 3] {
+    let question = r#"Text::new("What if a message comes twice?", "消息到达两次，怎么办？")"#;
+    [
+        (
+            LESSONS,
+            "lessons! {",
+            format!("{snake}, {snake}_lab: lesson_{snake};"),
+        ),
+        (
+            STORIES,
+            "static STORIES",
+            format!("{id:?}: {id:?} {TEMPLATE_MINUTES};"),
+        ),
+        (
+            QUESTIONS,
+            "static QUESTIONS",
+            format!("({id:?}, {question}),"),
+        ),
+    ]
+}
+
+/// The source with one more row at the end of a list, which is closed by the first line that is not indented.
+fn with_last_row(source: &str, opening: &str, row: &str) -> Option<String> {
+    let from = source.find(&format!("\n{opening}"))?;
+    let ends = ["\n}", "\n]"].into_iter();
+    let end = from + ends.filter_map(|end| source[from..].find(end)).min()?;
+    Some(format!("{}\n    {row}{}", &source[..end], &source[end..]))
 }
 
 /// The top `Cargo.toml` with one more lesson among its dependencies, in its place.
@@ -154,15 +194,6 @@ fn depending(manifest: &str, id: &str) -> Result<String, String> {
     Ok(lines.join("\n") + "\n")
 }
 
-/// The list of lessons with one more, the last.
-fn in_table(source: &str, names: &Names) -> Result<String, String> {
-    let problem = "there is no list `lessons! {` to add the lesson to";
-    let from = source.find("\nlessons! {").ok_or(problem)?;
-    let end = source[from..].find("\n}").ok_or(problem)? + from;
-    let line = format!("\n    {0}, {0}_lab: lesson_{0};", names.snake);
-    Ok(format!("{}{line}{}", &source[..end], &source[end..]))
-}
-
 fn put(path: &Path, text: &str) -> Result<(), String> {
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder).map_err(|error| told(folder, &error))?;
@@ -174,24 +205,104 @@ fn put(path: &Path, text: &str) -> Result<(), String> {
 mod tests {
     use super::*;
 
+    /// This checkout, and what a lesson `two-words` would write in it.
+    fn planned() -> (Tree, BTreeMap<String, String>) {
+        let tree = Tree::find().unwrap();
+        let files = files(&tree, "two-words").unwrap();
+        (tree, files)
+    }
+
     #[test]
-    fn a_lesson_cannot_be_named_as_a_part_of_the_page() {
-        let nowhere = std::env::temp_dir().join("netsplit-no-checkout");
-        let tree = Tree::find().unwrap().copy(nowhere.clone(), nowhere);
-        for name in ["workshop", "home"] {
-            let problem = write(&tree, name).expect_err(name);
-            assert!(problem.contains("a part of the page"), "{problem}");
+    fn reserved_and_taken_names_are_refused() {
+        let tree = Tree::find().unwrap();
+        for (name, why) in [
+            ("workshop", "a part of the page"),
+            ("home", "a part of the page"),
+            (TEMPLATE_ID, "the template"),
+            ("raft", "already"),
+            ("served", "already"),
+        ] {
+            let problem = files(&tree, name).expect_err(name);
+            assert!(problem.contains(why), "{problem}");
         }
     }
 
     #[test]
-    fn a_name_is_told_in_every_form() {
-        let names = Names::of("primary-backup");
-        let all = names.filled("__id__ __name__ __Name__ __Title__");
+    fn a_name_is_changed_in_every_form() {
+        let all =
+            Names::of("primary-backup").renamed("my-protocol my_protocol MyProtocol My protocol");
         assert_eq!(
             all,
             "primary-backup primary_backup PrimaryBackup Primary backup"
         );
+    }
+
+    #[test]
+    fn the_copy_is_whole_and_has_no_trace_of_the_templates_name() {
+        let (tree, files) = planned();
+        for file in [
+            "Cargo.toml",
+            "zh-CN.md",
+            "src/protocol/mod.rs",
+            "tests/lesson/main.rs",
+        ] {
+            assert!(
+                files.contains_key(&format!("lessons/two-words/{file}")),
+                "{file}"
+            );
+        }
+        for (record, _) in RECORDS {
+            assert!(tree.path(TEMPLATE).join(record).exists(), "{record}");
+            assert!(
+                !files.contains_key(&format!("lessons/two-words/{record}")),
+                "{record}"
+            );
+        }
+        for (path, text) in files
+            .iter()
+            .filter(|(path, _)| path.starts_with("lessons/"))
+        {
+            let letters = format!("{path}{text}")
+                .to_lowercase()
+                .replace(['-', '_', ' '], "");
+            assert!(!letters.contains("myprotocol"), "{path}");
+        }
+    }
+
+    #[test]
+    fn each_list_gains_its_line_and_nothing_else_changes() {
+        let (tree, files) = planned();
+        let mut added = Vec::new();
+        for (path, text) in files
+            .iter()
+            .filter(|(path, _)| !path.starts_with("lessons/two-words/"))
+        {
+            let is_new = |line: &&str| line.contains("two-words") || line.contains("two_words");
+            let (new, old): (Vec<_>, Vec<_>) = text.split_inclusive('\n').partition(is_new);
+            assert_eq!(old.concat(), tree.read(path).unwrap(), "{path}");
+            added.extend(new.iter().map(|line| format!("{path}: {}", line.trim())));
+        }
+        let expect = [
+            r#"Cargo.toml: lesson-two-words.path = "lessons/two-words""#,
+            r#"src/lessons/mod.rs: two_words, two_words_lab: lesson_two_words;"#,
+            r#"src/lessons/stories.rs: "two-words": "two-words" 10;"#,
+            r#"src/ui/map/questions.rs: ("two-words", Text::new("What if a message comes twice?", "消息到达两次，怎么办？")),"#,
+        ];
+        assert_eq!(added, expect);
+    }
+
+    #[test]
+    fn the_listed_minutes_are_one_a_card_and_three() {
+        let prose = include_str!("../template/en.md");
+        assert_eq!(prose.matches("{#story.").count() + 3, TEMPLATE_MINUTES);
+    }
+
+    #[test]
+    fn the_recording_tests_exist() {
+        let suites = include_str!("../../crates/testkit/src/suites/mod.rs");
+        for (_, test) in RECORDS {
+            assert!(suites.contains(test.split_once("::").unwrap().1), "{test}");
+        }
     }
 
     #[test]
@@ -205,12 +316,15 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_is_the_last_of_the_table() {
-        let source =
-            "macro x { }\nlessons! {\n    raft, raft_lab: lesson_raft;\n}\n\nfn f() {\n}\n";
-        let expect = "raft_lab: lesson_raft;\n    a_b, a_b_lab: lesson_a_b;\n}\n\nfn f";
-        let table = in_table(source, &Names::of("a-b")).unwrap();
-        assert!(table.contains(expect), "{table}");
-        assert!(in_table("fn f() {}", &Names::of("a-b")).is_err());
+    fn a_row_is_the_last_of_its_list() {
+        let check = |source, expect: Option<&str>| {
+            assert_eq!(with_last_row(source, "list", "b;").as_deref(), expect);
+        };
+        check(
+            "x {\n}\nlist {\n    a;\n}\n[\n]",
+            Some("x {\n}\nlist {\n    a;\n    b;\n}\n[\n]"),
+        );
+        check("\nlist [\n];\n{\n}", Some("\nlist [\n    b;\n];\n{\n}"));
+        check("fn f() {\n}", None);
     }
 }

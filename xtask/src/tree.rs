@@ -9,16 +9,11 @@ use etcetera::BaseStrategy;
 
 use crate::setup::catalog::{self, Tool};
 
-/// Cargo knows it since 1.91. An older one compiles a copy's dependencies again.
-const BUILD_DIR: &str = "CARGO_BUILD_BUILD_DIR";
-
 /// The top folder of this checkout.
 pub struct Tree {
     top: PathBuf,
-    /// Where cargo puts the programs that it has compiled.
+    /// Where cargo puts what it has compiled.
     target: PathBuf,
-    /// Where it keeps all else. A copy shares this with its original, and so compiles no dependency again.
-    build: PathBuf,
     /// Where tools are installed. It is outside the checkout, so that a new clone and `cargo clean` keep them.
     tools: PathBuf,
 }
@@ -31,23 +26,20 @@ impl Tree {
         let top = Path::new(&package).parent();
         let top = top.ok_or("the package `xtask` must lie in the checkout's top folder")?;
         let target = top.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-        let build = env::var_os(BUILD_DIR).map_or_else(|| target.clone(), |named| top.join(named));
         Ok(Self {
             top: top.into(),
             target,
-            build,
             tools: tools()?,
         })
     }
 
-    /// A copy of this checkout with its own target folder. Give its packages another version: cargo treats packages at
-    /// the same relative path in two checkouts as identical, and would miss changes in one of them.
-    pub fn copy(&self, top: PathBuf, target: PathBuf) -> Self {
+    /// A checkout that a test makes up in this folder.
+    #[cfg(test)]
+    pub fn at(top: &Path) -> Self {
         Self {
-            top,
-            target,
-            build: self.build.clone(),
-            tools: self.tools.clone(),
+            top: top.into(),
+            target: top.join("elsewhere"),
+            tools: top.join("tools"),
         }
     }
 
@@ -88,9 +80,6 @@ impl Tree {
             .current_dir(&self.top)
             .env("PATH", self.search_path());
         command.env("CARGO_TARGET_DIR", &self.target);
-        if self.build != self.target {
-            command.env(BUILD_DIR, &self.build);
-        }
         for (name, _) in env::vars_os() {
             if name.to_str().is_some_and(is_of_outer_cargo) {
                 command.env_remove(&name);

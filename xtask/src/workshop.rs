@@ -58,12 +58,6 @@ pub fn warn(problem: &str) {
     ));
 }
 
-/// Gives it to a copy of the checkout, which then need not make it.
-pub fn share(tree: &Tree, copy: &Tree) -> Result<(), String> {
-    ready(tree)?;
-    site::link_all(&tree.path(MADE), &copy.path(MADE))
-}
-
 /// Runs the long sweeps of the assignments, on the faster of the two native hosts.
 pub fn sweep(tree: &Tree) -> Result<(), String> {
     ready(tree)?;
@@ -135,9 +129,7 @@ mod tests {
     #[test]
     fn it_is_made_again_only_for_other_sources() {
         let top = std::env::temp_dir().join(format!("netsplit-workshop-{}", process::id()));
-        let tree = Tree::find()
-            .unwrap()
-            .copy(top.clone(), top.join("elsewhere"));
+        let tree = Tree::at(&top);
         let in_folders = SOURCE_FOLDERS.map(|folder| format!("{folder}deep/file"));
         let sources = [SOURCE_FILES.map(str::to_owned).as_slice(), &in_folders].concat();
         let is_fresh = || is_made(&tree, &site_of(&tree).unwrap());

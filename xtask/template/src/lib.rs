@@ -1,4 +1,4 @@
-//! The lesson __Title__: one protocol tied to how it is shown, checked and taught.
+//! The lesson My protocol: one protocol tied to how it is shown, checked and taught.
 
 mod properties;
 pub mod protocol;
@@ -9,6 +9,6 @@ mod words;
 
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
-pub struct __Name__Lesson;
+pub struct MyProtocolLesson;
 
-kit::lesson!(__Name__Lesson);
+kit::lesson!(MyProtocolLesson);

@@ -1,19 +1,19 @@
 //! The claims: no number is taken twice.
 
-use super::__Name__Lesson;
+use super::MyProtocolLesson;
 use super::setup::BROKEN;
+use crate::protocol::{MyProtocol, Note};
 use engine::checks::{Kind, Watch};
 use engine::i18n::{Text, text};
-use kit::{notes, remember};
-use crate::protocol::{__Name__, Note};
-use kit::session::{Breakage, Claims, Params};
 use engine::sim::{Record, World};
+use kit::session::{Breakage, Claims, Params};
+use kit::{notes, remember};
 use std::collections::BTreeSet;
 
-impl Claims for __Name__Lesson {
+impl Claims for MyProtocolLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
 
-    fn properties(_: &Params) -> Vec<Watch<__Name__>> {
+    fn properties(_: &Params) -> Vec<Watch<MyProtocol>> {
         vec![Watch::new(
             "once",
             Kind::Always,
@@ -27,8 +27,8 @@ impl Claims for __Name__Lesson {
 /// Remembers the numbers that were taken.
 fn taken_twice(
     taken: &mut BTreeSet<u64>,
-    _: &World<__Name__>,
-    records: &[Record<__Name__>],
+    _: &World<MyProtocol>,
+    records: &[Record<MyProtocol>],
 ) -> Option<Text> {
     let again = |(_, note): (_, &Note)| match note {
         Note::Took(number) if !taken.insert(*number) => Some(*number),

@@ -1,17 +1,17 @@
 //! What can be chosen before a run, and the world that it starts in.
 
-use super::__Name__Lesson;
-use super::__Name__Lesson as This;
+use super::MyProtocolLesson;
+use super::MyProtocolLesson as This;
+use crate::protocol::MyProtocol;
 use engine::i18n::Text;
-use kit::{broken, param};
-use crate::protocol::__Name__;
-use kit::session::{About, Lesson, Param, Params, Stage};
 use engine::sim::{Micros, WorldConfig};
+use kit::session::{About, Lesson, Param, Params, Stage};
+use kit::{broken, param};
 
 static ABOUT: About = About {
-    id: "__id__",
+    id: "my-protocol",
     stage: Stage::Prevent,
-    title: Text::new("__Title__", "__Title__"),
+    title: Text::new("My protocol", "My protocol"),
     minutes: 5,
     after: &[],
 };
@@ -32,8 +32,8 @@ static PARAMS: [Param; 2] = [
         "实际延迟在其一半到一倍半之间。"),
 ];
 
-impl Lesson for __Name__Lesson {
-    type P = __Name__;
+impl Lesson for MyProtocolLesson {
+    type P = MyProtocol;
     const ABOUT: &'static About = &ABOUT;
     const SUMMARY: Text = Text::new(
         "Take each number once, though the network may deliver it twice.",
@@ -43,8 +43,8 @@ impl Lesson for __Name__Lesson {
     const SPEED_MILLI: u32 = 100;
     const SNAPSHOT_AT: (Micros, Micros) = (Micros::from_ms(1), Micros::from_ms(41));
 
-    fn protocol(params: &Params) -> __Name__ {
-        __Name__ {
+    fn protocol(params: &Params) -> MyProtocol {
+        MyProtocol {
             takes_all: params.get(&PARAMS, "variant") == 1,
         }
     }

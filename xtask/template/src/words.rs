@@ -1,16 +1,16 @@
 //! The wording: the protocol's messages, requests and notes in words.
 
-use super::__Name__Lesson;
+use super::MyProtocolLesson;
+use crate::protocol::{MyProtocol, Next, Note, Tell, Timer};
 use engine::i18n::{Lang, say};
-use crate::protocol::{__Name__, Next, Note, Tell, Timer};
-use kit::session::{MarkKind, Wording};
 use engine::sim::World;
+use kit::session::{MarkKind, Wording};
 
-impl Wording for __Name__Lesson {
+impl Wording for MyProtocolLesson {
     fn message(Tell(number): &Tell, lang: Lang) -> String {
         say!(lang, "number {number}", "数字 {number}")
     }
-    fn note(_: &World<__Name__>, note: &Note, lang: Lang) -> String {
+    fn note(_: &World<MyProtocol>, note: &Note, lang: Lang) -> String {
         match note {
             Note::Took(number) => say!(lang, "takes {number}", "接收 {number}"),
             Note::PassedOver(number) => say!(

@@ -1,4 +1,4 @@
-//! __Title__: one node tells another numbers, and each number counts once.
+//! My protocol: one node tells another numbers, and each number counts once.
 //!
 //! **What it solves.** A network may deliver a message twice. The receiver should take each number once
 //! all the same.
@@ -19,7 +19,7 @@ pub const RECEIVER: NodeId = NodeId(1);
 
 /// The algorithm, with its one broken variant.
 #[derive(Clone, Debug)]
-pub struct __Name__ {
+pub struct MyProtocol {
     /// The broken variant: the receiver takes whatever comes.
     pub takes_all: bool,
 }
@@ -29,6 +29,8 @@ pub struct __Name__ {
 pub struct Disk {
     /// The last number told, or the highest number taken.
     pub number: u64,
+    /// How many messages the receiver has taken.
+    pub taken: u64,
 }
 
 /// What the sender says: a number.
@@ -54,7 +56,7 @@ pub enum Note {
     NotTheSender,
 }
 
-impl Protocol for __Name__ {
+impl Protocol for MyProtocol {
     type Node = ();
     type Disk = Disk;
     type Message = Tell;
@@ -83,6 +85,7 @@ impl Protocol for __Name__ {
             return;
         }
         disk.number = disk.number.max(number);
+        disk.taken += 1;
         cx.note(Note::Took(number));
     }
 
@@ -110,7 +113,7 @@ mod tests {
 
     /// What the receiver notes when these numbers come, one after another.
     fn notes(takes_all: bool, numbers: &[u64]) -> Vec<Note> {
-        let (protocol, mut disk) = (__Name__ { takes_all }, Disk::default());
+        let (protocol, mut disk) = (MyProtocol { takes_all }, Disk::default());
         let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
         for number in numbers {
             let mut cx = Cx::new(RECEIVER, 0, Lie(0), &mut random, &mut effects);
