@@ -19,7 +19,7 @@ Tasks:
         [--all]               every check in full; lints and download budgets fail it too
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
-  sweep                       run the long sweeps of the workshop's assignments
+  sweep                       run the long sweeps of the lessons and the workshop's assignments
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation from dist/
   new-lesson NAME             write a small whole lesson to start from, and list it
@@ -56,7 +56,7 @@ pub enum Task {
     },
     /// Make the interpreter and the workshop's files for the site.
     Workshop,
-    /// Run the long sweeps of the assignments.
+    /// Run the long sweeps of the lessons and the assignments.
     Sweep,
     /// Run the benchmarks of the browser.
     Bench,

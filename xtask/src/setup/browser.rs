@@ -194,14 +194,21 @@ pub fn stage_font(tree: &Tree) -> Result<(), String> {
 
 /// Installs WebKit's driver where that is a package. Elsewhere its tests are reported as skipped.
 pub fn webkit(tree: &Tree) -> Result<(), String> {
-    let is_there = ["WebKitWebDriver", "Xvfb"]
-        .iter()
-        .all(|name| tree.which(name).is_some());
-    if is_there || apt::distribution(tree) == Distribution::Other {
+    if has_webkit(tree) || !can_have_webkit(tree) {
         return Ok(());
     }
     let why = "a story and a saved picture are also tested in Safari's engine";
     apt::install(tree, "WebKit", why, &["webkit2gtk-driver", "xvfb"])
+}
+
+fn has_webkit(tree: &Tree) -> bool {
+    let programs = ["WebKitWebDriver", "Xvfb"];
+    programs.iter().all(|name| tree.which(name).is_some())
+}
+
+/// Whether WebKit's driver is there, or set-up can install it.
+pub fn can_have_webkit(tree: &Tree) -> bool {
+    has_webkit(tree) || apt::distribution(tree) != Distribution::Other
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use super::report::Outcome;
-use super::{Depth, tally};
+use super::{Depth, lints, tally};
 use crate::chunks::told;
 use crate::run;
 use crate::setup::toolchain::TARGET;
@@ -14,8 +14,8 @@ use crate::setup::{self, Need, browser};
 use crate::tree::Tree;
 
 /// The tests of wasm-bindgen-test.
-pub fn components(tree: &Tree, _: Depth) -> Outcome {
-    tally::of(wasm_tests(tree).args(["--", "--skip", "bench::"]))
+pub fn components(tree: &Tree, depth: Depth) -> Outcome {
+    tally::of(cargo_test(tree).args(["--", "--skip", "bench::"])).without_skips(depth)
 }
 
 /// Runs the benchmarks of the browser, built as the site is; they print their numbers.
@@ -32,12 +32,16 @@ pub fn bench(tree: &Tree) -> Result<(), String> {
         "--nocapture",
         "bench::",
     ];
-    run::stream(wasm_tests(tree).args(arguments))
+    run::stream(in_browser(tree, tree.command("cargo")).args(arguments))
+}
+
+/// The command that compiles, lints and runs the tests of wasm-bindgen-test.
+pub fn cargo_test(tree: &Tree) -> Command {
+    in_browser(tree, lints::with_clippy(tree, "cargo"))
 }
 
 /// `cargo test` for wasm, in headless Chromium.
-fn wasm_tests(tree: &Tree) -> Command {
-    let mut cargo = tree.command("cargo");
+fn in_browser(tree: &Tree, mut cargo: Command) -> Command {
     browser::tell(tree, &mut cargo);
     cargo.env(
         "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
@@ -61,32 +65,28 @@ fn wasm_tests(tree: &Tree) -> Command {
 /// All tests on the site in `dist/`, or a few on trunk's build.
 pub fn end_to_end(tree: &Tree, depth: Depth) -> Outcome {
     match depth {
-        Depth::Brief => on_trunks_build(tree, &tree.compiled("xtask/tested"), "--brief"),
-        Depth::Full => on_dist(tree, "tests/e2e/run.mjs"),
+        Depth::Brief => on_trunks_build(tree, &tree.compiled("xtask/tested")),
         // Set-up and the earlier stages have provided all that these tests can lack.
-        Depth::Strict => {
-            let mut outcome = on_dist(tree, "tests/e2e/run.mjs");
-            if outcome.counts.skipped > 0 {
-                outcome
-                    .problem
-                    .get_or_insert("tests were skipped; their reasons are above".into());
-            }
-            outcome
-        }
+        Depth::Full | Depth::Strict => on_dist(tree, "tests/e2e/run.mjs").without_skips(depth),
     }
 }
 
-pub fn webkit(tree: &Tree, _: Depth) -> Outcome {
-    on_dist(tree, "tests/e2e/webkit.mjs")
+pub fn webkit(tree: &Tree, depth: Depth) -> Outcome {
+    let outcome = on_dist(tree, "tests/e2e/webkit.mjs");
+    match browser::can_have_webkit(tree) {
+        true => outcome.without_skips(depth),
+        false => outcome,
+    }
 }
 
-/// Has trunk build the site into `dist`, and runs the end-to-end tests that `choice` selects.
-pub fn on_trunks_build(tree: &Tree, dist: &Path, choice: &str) -> Outcome {
+/// Has trunk build the site into `dist`, from the library that the tests in the browser use, and runs the brief
+/// end-to-end tests on it.
+fn on_trunks_build(tree: &Tree, dist: &Path) -> Outcome {
+    let mut trunk = lints::with_clippy(tree, "trunk");
     let made = fs::create_dir_all(dist).map_err(|error| told(dist, &error));
-    let built =
-        made.and_then(|()| run::stream(tree.command("trunk").args(["build", "--dist"]).arg(dist)));
+    let built = made.and_then(|()| run::stream(trunk.args(["build", "--dist"]).arg(dist)));
     Outcome::from(built)
-        .and_then(|| tally::of(node(tree, dist).args(["tests/e2e/run.mjs", choice])))
+        .and_then(|| tally::of(node(tree, dist).args(["tests/e2e/run.mjs", "--brief"])))
 }
 
 fn on_dist(tree: &Tree, script: &str) -> Outcome {

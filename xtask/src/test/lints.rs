@@ -1,7 +1,9 @@
 //! The stages that read the code without running it.
 
-use super::Depth;
+use std::process::Command;
+
 use super::report::Outcome;
+use super::{Depth, browser, native};
 use crate::run;
 use crate::setup::{self, toolchain::TARGET};
 use crate::site;
@@ -16,27 +18,37 @@ pub fn format(tree: &Tree, _: Depth) -> Outcome {
     done.map_err(mend).into()
 }
 
+/// A command whose cargo compiles the project's crates with clippy, which is the compiler with more warnings. Tests and
+/// lints then share one build, where `cargo clippy` would go through every crate and dependency a second time.
+pub fn with_clippy(tree: &Tree, program: &str) -> Command {
+    let mut command = tree.command(program);
+    command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    command
+}
+
+/// Compiles the native tests, and in full the benchmarks too.
 pub fn native(tree: &Tree, depth: Depth) -> Outcome {
+    let of = |targets: &[&str]| {
+        warnings(
+            native::cargo_test(tree).arg("--no-run").args(targets),
+            depth,
+        )
+    };
     match depth {
-        Depth::Brief => clippy(tree, depth, &["--workspace"]),
-        Depth::Full | Depth::Strict => clippy(tree, depth, &["--workspace", "--all-targets"]),
+        Depth::Brief => of(&[]),
+        Depth::Full | Depth::Strict => of(&[]).and_then(|| of(&["--benches"])),
     }
 }
 
-/// Not `--all-targets`: benchmarks are native programs. The page as it is split compiles other lines than
-/// the page in one piece.
+/// Compiles the page and its tests. The page as it is split compiles other lines than the page in one piece.
 pub fn wasm(tree: &Tree, depth: Depth) -> Outcome {
-    let of = |targets: &[&str]| {
-        clippy(
-            tree,
-            depth,
-            &[&["--package", "netsplit", "--target", TARGET][..], targets].concat(),
-        )
-    };
+    let whole = warnings(browser::cargo_test(tree).arg("--no-run"), depth);
     if depth == Depth::Brief {
-        return of(&["--lib", "--bins"]);
+        return whole;
     }
-    of(&["--lib", "--bins", "--tests"]).and_then(|| of(&["--bins", "--features", "split"]))
+    let mut split = tree.command("cargo");
+    split.args(["clippy", "--package", "netsplit", "--target", TARGET]);
+    whole.and_then(|| warnings(split.args(["--bins", "--features", "split"]), depth))
 }
 
 /// ESLint and `tsc --checkJs`. Their versions are pinned, so what they find always fails.
@@ -63,11 +75,10 @@ fn is_python_source(file: &str) -> bool {
     (file.ends_with(".py") || file.ends_with(".pyi")) && !file.contains("/tests/")
 }
 
-pub fn clippy(tree: &Tree, depth: Depth, targets: &[&str]) -> Outcome {
-    let mut cargo = tree.command("cargo");
-    cargo.arg("clippy");
+/// Runs cargo, which repeats the warnings of what it has compiled before.
+fn warnings(cargo: &mut Command, depth: Depth) -> Outcome {
     let mut has_warned = false;
-    let done = run::stream_but(cargo.args(targets), |line| {
+    let done = run::stream_but(cargo, |line| {
         has_warned |= counts_warnings(line);
         false
     });

@@ -6,7 +6,6 @@ mod counts;
 mod lints;
 mod native;
 mod report;
-mod scratch;
 mod tally;
 
 use std::time::Instant;
@@ -17,6 +16,7 @@ use crate::tree::Tree;
 use crate::{bundle, run};
 use beside::Beside;
 pub use browser::bench;
+pub use native::sweep;
 use report::{Outcome, Report};
 
 /// Stages of one lane run one after the other, and lanes side by side. Cargo lets them take turns at compiling, and they run
@@ -44,10 +44,10 @@ const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Ne
 }
 
 /// The stages that need neither wasm nor a browser.
-const FAST: [&str; 3] = ["format", "tests", "lints"];
+const FAST: [&str; 3] = ["format", "lints", "tests"];
 
 /// Every stage. Those that play the page in real time come last, when nothing compiles any more.
-const STAGES: [Stage; 11] = {
+const STAGES: [Stage; 10] = {
     use Need::*;
     [
         Stage {
@@ -57,26 +57,26 @@ const STAGES: [Stage; 11] = {
             run: lints::format,
         },
         Stage {
-            name: "tests",
-            lane: Lane::Front,
-            needs: always(&[Workshop]),
-            run: native::tests,
-        },
-        Stage {
             name: "lints",
-            lane: Lane::Beside(0),
+            lane: Lane::Front,
             needs: always(&[Lints]),
             run: lints::native,
         },
         Stage {
+            name: "tests",
+            lane: Lane::Front,
+            needs: always(&[Lints, Workshop]),
+            run: native::tests,
+        },
+        Stage {
             name: "tests in the browser",
             lane: Lane::Beside(2),
-            needs: always(&[Wasm, Chrome, Driver, Bindgen]),
+            needs: always(&[Wasm, Lints, Chrome, Driver, Bindgen]),
             run: browser::components,
         },
         Stage {
             name: "lints for wasm",
-            lane: Lane::Beside(0),
+            lane: Lane::Beside(2),
             needs: always(&[Wasm, Lints]),
             run: lints::wasm,
         },
@@ -99,17 +99,11 @@ const STAGES: [Stage; 11] = {
             run: build,
         },
         Stage {
-            name: "a new lesson",
-            lane: Lane::Beside(0),
-            needs: (&[Wasm, Lints, Npm, Chrome, Trunk, Bindgen, Workshop], None),
-            run: scratch::check,
-        },
-        Stage {
             name: "end to end",
             lane: Lane::Front,
             needs: (
                 &[Npm, Chrome, Shell, Firefox, Workshop],
-                Some(&[Wasm, Npm, Chrome, Trunk, Bindgen, Workshop]),
+                Some(&[Wasm, Lints, Npm, Chrome, Trunk, Bindgen, Workshop]),
             ),
             run: browser::end_to_end,
         },
@@ -180,6 +174,8 @@ fn chosen(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
     let is_wanted = |stage: &Stage| match wanted {
         Stages::All => stage.needs(depth).is_some(),
         Stages::Fast => FAST.contains(&stage.name),
+        // `--only` was released with this name. The template is tested as every lesson is.
+        Stages::Only(name) if name == "a new lesson" => stage.name == "tests",
         Stages::Only(name) => stage.name == name,
     };
     let stages: Vec<Stage> = STAGES.into_iter().filter(is_wanted).collect();
@@ -206,7 +202,7 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
         left_out.push(format!("the stages {}", absent.join(", ")));
     }
     if depth == Depth::Brief && has("lints") {
-        left_out.push("the lints of tests, of benchmarks, and of the page as it is split".into());
+        left_out.push("the lints of benchmarks, and of the page as it is split".into());
     }
     if depth == Depth::Brief && has("tests") {
         left_out.push(
@@ -242,6 +238,7 @@ mod tests {
         for stage in &STAGES {
             assert_eq!(names(&Stages::Only(stage.name.to_owned())), [stage.name]);
         }
+        assert_eq!(names(&Stages::Only("a new lesson".into())), ["tests"]);
         let problem = chosen(&Stages::Only("endtoend".into()), Depth::Full)
             .err()
             .unwrap_or_default();
@@ -265,12 +262,7 @@ mod tests {
             left_out(&chosen(&Stages::All, depth).expect("they are there"), depth).join("; ")
         };
         assert_eq!(said(Depth::Strict), "");
-        for part in [
-            "the stages build, a new lesson, WebKit",
-            "lints",
-            "seeds",
-            "end-to-end",
-        ] {
+        for part in ["the stages build, WebKit", "lints", "seeds", "end-to-end"] {
             assert!(said(Depth::Brief).contains(part), "{part}");
         }
     }

@@ -1,13 +1,16 @@
 //! The stage of the native tests.
 
+use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
+use std::sync::Mutex;
 
 use serde_json::Value;
 
-use super::Depth;
 use super::report::Outcome;
 use super::tally::Tally;
+use super::{Depth, lints};
+use crate::chunks::told;
 use crate::run::{self, Heartbeat};
 use crate::tree::Tree;
 
@@ -18,44 +21,80 @@ const HISTORIES: &str = "../shared/data/linearizability";
 /// cargo, that variable would have dependencies compiled again, so the binaries are run from here.
 const TIMED: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
+/// `cargo test` for the whole workspace.
+pub fn cargo_test(tree: &Tree) -> Command {
+    let mut cargo = lints::with_clippy(tree, "cargo");
+    cargo.args(["test", "--workspace"]);
+    cargo
+}
+
 pub fn tests(tree: &Tree, depth: Depth) -> Outcome {
-    let binaries = match compile(tree) {
-        Ok(binaries) => binaries,
-        Err(problem) => return Err(problem).into(),
-    };
-    let has_histories = tree.path(HISTORIES).join("etcd/verdicts.csv").is_file();
-    let mut tally = Tally::default();
-    for (binary, package) in binaries {
-        let runner = || {
-            let mut runner = tree.command(&binary.to_string_lossy());
-            runner
-                .current_dir(&package)
-                .env("CARGO_MANIFEST_DIR", &package);
-            runner
-                .env("RUSTC_BOOTSTRAP", "1")
-                .env_remove("NETSPLIT_ALL");
-            runner.envs((depth != Depth::Brief).then_some(("NETSPLIT_ALL", "1")));
-            runner.args(has_histories.then_some("--include-ignored"));
-            runner
-        };
+    run_all(tree, depth).unwrap_or_else(|problem| Err(problem).into())
+}
+
+/// Runs several binaries at once, since each ends with its slowest test alone on one core.
+fn run_all(tree: &Tree, depth: Depth) -> Result<Outcome, String> {
+    const NO_PANIC: &str = "counting does not panic";
+    let mut binaries = compile(tree)?;
+    // The largest tend to take longest.
+    binaries.sort_by_key(|(binary, _)| Reverse(binary.metadata().map_or(0, |file| file.len())));
+    let results = Mutex::new((Tally::default(), 0));
+    let heartbeat = Heartbeat::start("running the tests");
+    run::on_all_cores(&binaries, |(binary, package)| {
+        let (mut output, runner) = (String::new(), || runner(tree, binary, package, depth));
         let tells_times = run::ask(runner().args(TIMED).arg("--list")).is_some();
-        tally.run(runner().args(TIMED.iter().filter(|_| tells_times)));
-    }
-    tally.run(tree.command("cargo").args(["test", "--workspace", "--doc"]));
-    tally.finish()
+        let ran = run::lines(
+            runner().args(TIMED.iter().filter(|_| tells_times)),
+            &mut |line| output.extend([line, "\n"]),
+        );
+        let (tally, excused) = &mut *results.lock().expect(NO_PANIC);
+        run::tell(&format!(
+            "    $ {} in {}",
+            binary.display(),
+            package.display()
+        ));
+        tally.add(&output, ran.map_err(|error| told(binary, &error)));
+        *excused += output.lines().filter(|line| lacks_histories(line)).count() as u64;
+        Ok(())
+    })?;
+    drop(heartbeat);
+    let (mut tally, excused) = results.into_inner().expect(NO_PANIC);
+    tally.run(cargo_test(tree).arg("--doc"));
+    Ok(tally.finish().with_skips_up_to(excused, depth))
+}
+
+/// Runs the lessons' tests with the largest numbers of seeds.
+pub fn sweep(tree: &Tree) -> Result<(), String> {
+    let mut cargo = tree.command("cargo");
+    cargo.args(["test", "--package", "lesson-*"]);
+    run::stream(cargo.env("NETSPLIT_SWEEP", "1"))
+}
+
+fn runner(tree: &Tree, binary: &Path, package: &Path, depth: Depth) -> Command {
+    let mut runner = tree.command(&binary.to_string_lossy());
+    runner
+        .current_dir(package)
+        .env("CARGO_MANIFEST_DIR", package);
+    runner
+        .env("RUSTC_BOOTSTRAP", "1")
+        .env_remove("NETSPLIT_ALL");
+    runner.envs((depth != Depth::Brief).then_some(("NETSPLIT_ALL", "1")));
+    let has_histories = tree.path(HISTORIES).join("etcd/verdicts.csv").is_file();
+    runner.args(has_histories.then_some("--include-ignored"));
+    runner
+}
+
+/// Whether a line reports a test that was skipped for want of [`HISTORIES`], which set-up cannot fetch.
+fn lacks_histories(line: &str) -> bool {
+    line.contains(&format!(" ... ignored, needs {HISTORIES}"))
 }
 
 /// Compiles the tests, and gives each binary with the folder of its package.
 fn compile(tree: &Tree) -> Result<Vec<(PathBuf, PathBuf)>, String> {
     run::tell("    $ cargo test --workspace --no-run");
     let _heartbeat = Heartbeat::start("compiling the tests");
-    let mut cargo = tree.command("cargo");
-    cargo.args([
-        "test",
-        "--workspace",
-        "--no-run",
-        "--message-format=json-render-diagnostics",
-    ]);
+    let mut cargo = cargo_test(tree);
+    cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let output = cargo.stderr(Stdio::inherit()).output();
     match output.map_err(|error| format!("cargo could not start: {error}"))? {
         output if output.status.success() => Ok(String::from_utf8_lossy(&output.stdout)
@@ -97,5 +136,10 @@ mod tests {
     fn the_histories_are_looked_for_where_the_tests_look() {
         let tests = include_str!("../../../tests/it/cli_lin/known.rs");
         assert!(tests.contains(&format!("join(\"{HISTORIES}\")")));
+        assert!(tests.contains(&format!("#[ignore = \"needs {HISTORIES}\"]")));
+        assert!(lacks_histories(&format!(
+            "test a ... ignored, needs {HISTORIES}"
+        )));
+        assert!(!lacks_histories("test a ... ignored, too slow"));
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use super::Depth;
 use super::counts::Counts;
 use crate::run;
 
@@ -26,6 +27,20 @@ impl Outcome {
             has_warned: true,
             ..Self::default()
         }
+    }
+
+    /// The same, but a strict run fails if a test was skipped.
+    pub fn without_skips(self, depth: Depth) -> Self {
+        self.with_skips_up_to(0, depth)
+    }
+
+    /// The same, but a strict run fails if more tests were skipped than those that cannot run on this machine.
+    pub fn with_skips_up_to(mut self, excused: u64, depth: Depth) -> Self {
+        if depth == Depth::Strict && self.counts.skipped > excused {
+            let problem = "tests were skipped, which fails `--all`; their reasons are above";
+            self.problem.get_or_insert(problem.into());
+        }
+        self
     }
 
     /// Goes on with another part of the stage, unless this one failed.
@@ -149,6 +164,17 @@ mod tests {
             passed(3).and_then(|| failed).and_then(|| passed(1))
         });
         assert_eq!(report.counts.to_string(), "3 passed, 2 failed");
+    }
+
+    #[test]
+    fn a_skip_without_an_excuse_fails_a_strict_run() {
+        let fails = |skipped, excused, depth| {
+            let mut outcome = passed(3);
+            outcome.counts.skipped = skipped;
+            outcome.with_skips_up_to(excused, depth).problem.is_some()
+        };
+        assert!(fails(1, 0, Depth::Strict) && fails(3, 2, Depth::Strict));
+        assert!(!fails(2, 2, Depth::Strict) && !fails(1, 0, Depth::Full));
     }
 
     #[test]

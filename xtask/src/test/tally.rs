@@ -24,9 +24,21 @@ pub struct Tally {
 impl Tally {
     /// Runs a test runner. Either its exit status or its counts can signal failure, and neither may mask the other.
     pub fn run(&mut self, runner: &mut Command) {
+        self.read(|on_line| run::watch(runner, on_line));
+    }
+
+    /// Like [`Tally::run`], for a runner that has ended: all that it printed, and whether it succeeded.
+    pub fn add(&mut self, output: &str, ran: Result<bool, String>) {
+        self.read(|on_line| {
+            output.lines().for_each(on_line);
+            ran
+        });
+    }
+
+    fn read(&mut self, runner: impl FnOnce(&mut dyn FnMut(&str)) -> Result<bool, String>) {
         let mut counts: Option<Counts> = None;
         let mut before = Instant::now();
-        let ran = run::watch(runner, |line| {
+        let ran = runner(&mut |line| {
             let closing = counts::of_closing_line(line);
             if let Some(more) = closing.or_else(|| counts::of_cargo(line)) {
                 *counts.get_or_insert_default() += more;
