@@ -26,7 +26,6 @@ mod export;
 mod history;
 mod hostile;
 mod hunt;
-mod labels;
 mod listed;
 mod prose;
 mod published;

@@ -1,6 +1,7 @@
 //! What the tests of lessons share. [`lesson_tests!`] defines the tests that every lesson passes; the rest helps with a
 //! lesson's own.
 
+mod lack;
 #[cfg(not(target_arch = "wasm32"))]
 mod prose;
 pub mod seeds;
@@ -9,6 +10,7 @@ mod tested;
 mod trials;
 mod watching;
 
+pub use lack::Lack;
 #[cfg(not(target_arch = "wasm32"))]
 pub use prose::Told;
 pub use tested::Tested;

@@ -23,13 +23,28 @@ fn on_two_threads(seeds: u64, enough: impl Fn(u64) -> bool + Sync) {
     });
 }
 
-/// How many of `full` seeds a sweep runs: a twentieth, or all with `NETSPLIT_ALL`. Only for sweeps in which something
-/// must hold; a search that must catch something keeps its count.
+/// How many times as many runs a long sweep makes as a full test run.
+const SWEEP_TIMES: u64 = 8;
+
+fn is_set(variable: &str) -> bool {
+    std::env::var_os(variable).is_some()
+}
+
+/// How many of `full` seeds a sweep runs: a twentieth, or all with `NETSPLIT_ALL` or `NETSPLIT_SWEEP`. Only for sweeps
+/// in which something must hold; a search that must catch something keeps its count.
 pub fn seeds(full: u64) -> u64 {
     // A browser has no environment.
-    match cfg!(target_arch = "wasm32") || std::env::var_os("NETSPLIT_ALL").is_some() {
+    match cfg!(target_arch = "wasm32") || is_set("NETSPLIT_ALL") || is_set("NETSPLIT_SWEEP") {
         true => full,
         false => full.div_ceil(20),
+    }
+}
+
+/// How many random runs a correct protocol must hold for: as [`seeds`], but eight times `full` with `NETSPLIT_SWEEP`.
+pub fn runs(full: u64) -> u64 {
+    match is_set("NETSPLIT_SWEEP") {
+        true => full * SWEEP_TIMES,
+        false => seeds(full),
     }
 }
 
@@ -39,10 +54,10 @@ pub fn share<T>(mut cases: Vec<T>) -> Vec<T> {
     cases.split_off(cases.len() - count)
 }
 
-/// Runs [`seeds`] of `full` seeds; `run` asserts what must hold, and gives how many steps it took. Says
+/// Makes [`runs`] of `full` seeds; `run` asserts what must hold, and gives how many steps it took. Says
 /// how much was tried.
 pub fn all_hold(what: &str, full: u64, run: impl Fn(u64) -> u32 + Sync) {
-    let seeds = seeds(full);
+    let seeds = runs(full);
     let steps = AtomicU64::new(0);
     on_two_threads(seeds, |seed| {
         steps.fetch_add(u64::from(run(seed)), Ordering::Relaxed);

@@ -1,5 +1,6 @@
 //! A lesson under test, with the files of its folder.
 
+use crate::Lack;
 use core::ops::Deref;
 use kit::entry::Entry;
 use std::path::Path;
@@ -16,6 +17,9 @@ enum Files {
 pub struct Tested {
     entry: &'static Entry,
     files: Files,
+    lacks: &'static [(Lack, &'static str)],
+    #[cfg(not(target_arch = "wasm32"))]
+    stored: std::sync::OnceLock<Vec<kit::entry::StoredCheck>>,
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) prose: std::sync::OnceLock<crate::prose::Prose>,
 }
@@ -35,9 +39,38 @@ impl Tested {
         Self {
             entry,
             files,
+            lacks: &[],
+            #[cfg(not(target_arch = "wasm32"))]
+            stored: std::sync::OnceLock::new(),
             #[cfg(not(target_arch = "wasm32"))]
             prose: std::sync::OnceLock::new(),
         }
+    }
+
+    /// The same lesson, which does without these, each for a reason.
+    pub const fn lacking(mut self, lacks: &'static [(Lack, &'static str)]) -> Self {
+        self.lacks = lacks;
+        self
+    }
+
+    /// Fails if a test met no case and the lesson does not declare that, or the other way round.
+    #[track_caller]
+    pub fn assert_has(&self, what: Lack, has: bool) {
+        let id = self.about.id;
+        match self.lacks.iter().find(|(lack, _)| *lack == what) {
+            Some((_, why)) => assert!(!has, "{id} has {what:?}: remove `{what:?}: {why:?}`"),
+            None => assert!(
+                has,
+                "{id} has no {what:?}, so this test checks nothing: add some, or say why in \
+                 `lesson_tests!(…::ENTRY, lacks {{ {what:?}: \"why\" }})`"
+            ),
+        }
+    }
+
+    /// Its stored runs, played once for all tests.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn stored_runs(&self) -> &[kit::entry::StoredCheck] {
+        self.stored.get_or_init(self.entry.stored)
     }
 
     /// Its folder.

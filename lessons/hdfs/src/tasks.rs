@@ -108,8 +108,8 @@ pub fn refutations() -> Vec<Refutation<Hdfs>> {
         mistake!("backup", "remove", [], shown("all replicas are gone", "所有副本都已消失", |world, _| {
             file(world, 0).is_some_and(|file| file.wanted == 0) && holders(world, 0).size() == 0
         })),
-        mistake!("harmonic", "build-place", [], shown("a file has three replicas", "文件有三个副本", |_, records| {
-            matches!(reply(records), Some(Reply::Written(_, 3)))
+        mistake!("harmonic", "build-place", [], shown("three nodes each hold the whole block", "三个节点各存有完整的数据块", |world, records| {
+            matches!(reply(records), Some(Reply::Written(block, 3)) if available(world, block).size() == 3)
         })),
         mistake!("first-node", "unreadable.tempting", [], shown("a read survives a lost rack", "损失机架后仍能读取", |world, records| {
             matches!(reply(records), Some(Reply::Read(block, _)) if available(world, block).size() == 1)

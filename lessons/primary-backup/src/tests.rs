@@ -99,7 +99,7 @@ fn random_plans_wipe_a_disk_and_so_catch_the_first_edition() {
         &[("log_keeps", 2), ("reads", 1), ("spares", 1)],
         &[("mode", 1), ("servers", 3), ("reads", 1), ("catch_up", 1)],
     ] {
-        all_hold("a wiped disk", 200, |seed| {
+        all_hold("a wiped disk", 100, |seed| {
             let outcome = run(settings, seed);
             assert_eq!(outcome.violation, None, "{settings:?}, seed {seed}");
             outcome.steps

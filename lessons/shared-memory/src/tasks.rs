@@ -1,15 +1,17 @@
 //! The tasks, and the runs that refute common mistakes.
 
 use super::SharedMemoryLesson as This;
-use super::memory::{X, behind, is_majority, operation, read, returned, servers_down, stamped};
+use super::memory::{
+    X, behind, is_majority, operation, read, returned, servers_down, stamped, version,
+};
 use super::properties::wrote_back;
 use crate::protocol::{Abd, Note, Version};
 use engine::checks::{Monitor, sometimes};
 use engine::i18n::Text;
 use engine::protocols::register::{Command, Key};
-use engine::sim::{Micros, NodeId, Record, World};
+use engine::sim::{Micros, NodeId, Record, What, World};
 use kit::session::{Refutation, Task};
-use kit::{is_down, mistake, noted, remember, seen, task};
+use kit::{crashed, is_down, mistake, noted, remember, seen, task};
 use litemap::LiteMap;
 
 /// One version for each client.
@@ -38,7 +40,7 @@ pub fn refutations() -> Vec<Refutation<Abd>> {
         mistake!("read-only", "write-back", [], sometimes(wrote_back)),
         mistake!("overlap", "invert", ["variant" = "no-write-back"], breaks "order"),
         mistake!("unconfirmed", "half", [], remember(half_written)),
-        mistake!("leader", "no-leader", [], survives()),
+        mistake!("leader", "no-leader", [], remember(finished_without_timeout)),
         mistake!("counting", "lost-count", ["mode" = "several"], remember(lost_count)),
         mistake!("slower", "stragglers", ["nodes" = 7], seen::<Abd>(
             Text::new("a write returns before three servers have it", "三台服务器尚未收到，写入就已返回"),
@@ -54,7 +56,7 @@ pub fn refutations() -> Vec<Refutation<Abd>> {
             Text::new("all servers accept a different value", "所有服务器都接受了不同的值"),
             |world, records| read(records).is_some_and(|(key, it)| it.stamp.counter > 1 && behind(world, key, it.stamp) == 0),
         )),
-        mistake!("local-lock", "build-read", [], survives()),
+        mistake!("local-lock", "build-read", [], read_outlives_its_server()),
     ]
 }
 
@@ -73,6 +75,41 @@ fn survives() -> impl Monitor<Abd> {
 }
 
 /// Remembers the writes that have not returned.
+/// Remembers the clients that were writing when a server crashed, for as long as no timer fires.
+fn finished_without_timeout(
+    struck: &mut Vec<NodeId>,
+    world: &World<Abd>,
+    records: &[Record<Abd>],
+) -> Option<Text> {
+    if crashed(records) {
+        let writes = |id: &NodeId| operation(world, *id).is_some_and(|it| !it.is_read());
+        *struck = world.ids().filter(writes).collect();
+    }
+    let is_timeout = |record: &Record<Abd>| matches!(record.what, What::Fired { .. });
+    if servers_down(world) == 0 || records.iter().any(is_timeout) {
+        struck.clear();
+    }
+    let (client, ..) = returned(records)?;
+    struck.contains(&client).then(|| {
+        Text::new(
+            "a server crashes during a write, which finishes without a timeout",
+            "写入途中有服务器崩溃，写入未经超时就完成了",
+        )
+    })
+}
+
+fn read_outlives_its_server() -> impl Monitor<Abd> {
+    let text = Text::new(
+        "a server that had the value is down, and the others return it",
+        "存有该值的服务器已宕机，其他服务器仍返回了它",
+    );
+    seen::<Abd>(text, |world, records| {
+        let mut down = (world.protocol().server_ids()).filter(|id| is_down(world, *id));
+        reads_a_value(records)
+            && read(records).is_some_and(|(key, it)| down.any(|id| version(world, id, key) == it))
+    })
+}
+
 fn half_written(open: &mut ByClient, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
     if let Some((id, Command::Put { .. }, _)) = returned(records) {
         open.remove(&id);

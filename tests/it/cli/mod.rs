@@ -87,7 +87,9 @@ fn variants_are_listed_with_runs_that_show_them() {
     let mut count = 0;
     for lesson in lessons {
         let id = lesson["id"].as_str().expect("a name");
-        for variant in lesson["variants"].as_array().expect("an array") {
+        let variants = lesson["variants"].as_array().expect("an array");
+        count += variants.len();
+        for variant in testkit::seeds::share(variants.clone()) {
             let link = variant["link"].as_str().expect("a link");
             let (run, _) = json(&["run", id, "--link", link]);
             assert_eq!(run["params"]["variant"], variant["name"], "{variant}");
@@ -100,7 +102,6 @@ fn variants_are_listed_with_runs_that_show_them() {
                 _ => "violated",
             };
             assert_eq!(property["verdict"], expect, "{variant}");
-            count += 1;
         }
     }
     let output = netsplit(&["lessons", "--variants"]);

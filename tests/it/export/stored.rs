@@ -11,11 +11,19 @@ use netsplit::session::{EventKind, LinearVerdict, Outcome, Params, Session};
 
 const LIMIT: u64 = 5_000_000;
 
-fn for_each_run(mut check: impl FnMut(&Entry, &dyn Session, &str)) {
+fn for_each_run(check: impl FnMut(&Entry, &dyn Session, &str)) {
+    for_chosen_runs(|all| all, check);
+}
+
+fn for_chosen_runs(
+    choose: fn(Vec<&str>) -> Vec<&str>,
+    mut check: impl FnMut(&Entry, &dyn Session, &str),
+) {
     for entry in lessons::all() {
         let id = entry.about.id;
         let runs = std::fs::read_to_string(format!("lessons/{id}/runs.txt"));
-        for line in runs.expect("every lesson has stored runs").lines() {
+        let runs = runs.expect("every lesson has stored runs");
+        for line in choose(runs.lines().collect()) {
             let (name, link) = line.split_once(' ').expect("a name and a link");
             let run = (entry.open_link)(link).expect("a stored run opens");
             check(entry, &*run, &format!("{id} {name}"));
@@ -135,7 +143,8 @@ fn has_in_order(file: &str, texts: &[String]) -> bool {
 #[test]
 fn no_diagram_and_no_log_drops_a_fault() {
     let mut langs = Lang::ALL.into_iter().cycle();
-    for_each_run(|_, run, name| {
+    let choose: fn(Vec<&str>) -> Vec<&str> = |all| testkit::seeds::share(all);
+    for_chosen_runs(choose, |_, run, name| {
         let lang = langs.next().expect("a cycle has no end");
         let rows = run.events(None, usize::MAX, None, &[EventKind::Fault], lang);
         let mut faults: Vec<String> = rows.into_iter().rev().map(|row| row.words).collect();

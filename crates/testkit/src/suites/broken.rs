@@ -2,7 +2,7 @@
 //! lesson says, what is found can be made small, and what is stored shows it.
 
 use crate::Tested;
-use crate::seeds::{all_hold, first_caught, seeds};
+use crate::seeds::{first_caught, seeds};
 use engine::checks::{Kind, Verdict};
 use kit::entry::{BeginHunt, Entry};
 use kit::session::{Breakage, Choice, Cleared, HuntAsk, HuntEnd, Params, Session};
@@ -101,7 +101,7 @@ fn is_broken(run: &dyn Session, property: &str) -> bool {
 }
 
 pub fn what_is_stored_breaks_what_is_listed(entry: &Tested) {
-    let stored = (entry.stored)();
+    let stored = entry.stored_runs();
     for one in (entry.breakages)() {
         let name = format!("variant.{}", one.variant);
         let run = stored.iter().find(|run| run.name == name);
@@ -112,47 +112,12 @@ pub fn what_is_stored_breaks_what_is_listed(entry: &Tested) {
     }
 }
 
-/// How many seeds the correct protocol must hold for in each setting in which a variant is looked for.
-const SEEDS: u64 = 100;
-
+#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
 pub fn the_correct_protocol_holds_where_its_variants_break(entry: &Tested) {
-    let mut tried = Vec::new();
-    for one in (entry.breakages)() {
-        let params = params(entry, one.params);
-        let params = params.with(entry.params, "variant", 0);
-        let params = params.expect("every lesson has its correct protocol");
-        // Many variants share their setting.
-        let setting = params.clone();
-        if tried.contains(&setting) {
-            continue;
-        }
-        tried.push(setting);
-        let name = format!("{}, as {} is looked for", entry.about.id, one.variant);
-        all_hold(&name, SEEDS, |seed| {
-            let outcome = (entry.fuzz)(&params, seed).expect("these parameters are allowed");
-            assert_eq!(outcome.violation, None, "{name}, seed {seed}");
-            outcome.steps
-        });
-    }
+    super::correct::the_correct_protocol_holds_in_every_setting(entry);
 }
 
-/// A share of what `netsplit fuzz all --seeds 0..20000` runs of each algorithm of each lesson: from other
-/// seeds than the tests of each lesson.
-const SHARE: u64 = 250;
-
-/// The share of each further track or set of options. These runs are longer.
-const OPTIONS_SHARE: u64 = 20;
-
+#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
 pub fn every_correct_protocol_holds_for_a_share_of_the_seeds(entry: &Tested) {
-    for (place, params) in (1..).zip(entry.fuzzed()) {
-        let is_algorithm = entry.algorithms().contains(&params);
-        let share = if is_algorithm { SHARE } else { OPTIONS_SHARE };
-        let name = format!("{}, setting {place}", entry.about.id);
-        all_hold(&name, share, |seed| {
-            let seed = 10_000 + seed;
-            let outcome = (entry.fuzz)(&params, seed).expect("defaults are allowed");
-            assert_eq!(outcome.violation, None, "{name}, seed {seed}");
-            outcome.steps
-        });
-    }
+    super::correct::the_correct_protocol_holds_in_every_setting(entry);
 }

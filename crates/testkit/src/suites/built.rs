@@ -1,8 +1,8 @@
-//! The rules that learners build: the right lines hold, and each mistake is caught by the search that the page
+//! The rules that learners build: the right lines get on, and each mistake is caught by the search that the page
 //! makes.
 
-use crate::Tested;
 use crate::seeds::seeds;
+use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use kit::entry::Entry;
 use kit::session::{
@@ -11,19 +11,20 @@ use kit::session::{
 };
 use std::cell::Cell;
 
-/// So many runs the right lines have to stand.
-const HOLDS_FOR: u64 = 2_000;
-
-/// Tries lines as the page does.
-fn tried(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u32) -> HuntReport {
-    let built = Built { rule, chosen };
-    let id = built_task(rule.id);
+/// The settings in which the page tries these lines.
+pub(super) fn set_in(entry: &Entry, built: Built) -> Params {
+    let id = built_task(built.rule.id);
     let task = (entry.task_scripts)()
         .into_iter()
         .find(|task| task.id == id);
     let task = task.unwrap_or_else(|| panic!("{}: no task {id}", entry.about.id));
     let params = built.tried_in(entry.params, task.params);
-    let run = (entry.open)(params.expect("the lesson has such settings"), 1);
+    params.expect("the lesson has such settings")
+}
+
+/// Tries lines as the page does.
+pub(super) fn tried(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u32) -> HuntReport {
+    let run = (entry.open)(set_in(entry, Built { rule, chosen }), 1);
     let link = run.expect("they are allowed").link().expect("it fits");
     let ask = HuntAsk {
         property: None,
@@ -36,8 +37,14 @@ fn tried(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u32) -> Hunt
     (entry.hunt)(&link, &ask, &mut |_| true).expect("the link opens")
 }
 
-fn each(entry: &Entry, check: impl Fn(&Entry, &'static Rule)) {
-    for rule in rules(entry.params) {
+fn rules_of(entry: &Tested) -> &'static [Rule] {
+    let rules = rules(entry.params);
+    entry.assert_has(Lack::Rules, !rules.is_empty());
+    rules
+}
+
+fn each(entry: &Tested, check: impl Fn(&Entry, &'static Rule)) {
+    for rule in rules_of(entry) {
         check(entry, rule);
     }
 }
@@ -51,13 +58,9 @@ pub fn a_lesson_with_several_variants_has_a_rule_to_build(entry: &Tested) {
     );
 }
 
+#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
 pub fn the_right_lines_hold(entry: &Tested) {
-    let runs = seeds(HOLDS_FOR).try_into().expect("thousands");
-    each(entry, |entry, rule| {
-        let report = tried(entry, rule, rule.needed(), runs);
-        let held = matches!(report.end, HuntEnd::Nothing);
-        assert!(held, "{} {}: {:?}", entry.about.id, rule.id, report.end);
-    });
+    super::correct::the_correct_protocol_holds_in_every_setting(entry);
 }
 
 /// A rule that held is also handed in: the page lets clients ask until its task is solved.
@@ -155,7 +158,7 @@ pub fn every_variant_is_the_matter_of_a_task_or_a_line_of_a_rule(entry: &Tested)
 /// The Code tab lights them.
 pub fn every_line_is_a_condition_in_the_protocols_source(entry: &Tested) {
     let html = entry.source().html;
-    for rule in rules(entry.params) {
+    for rule in rules_of(entry) {
         for line in rule.lines {
             let place = format!("data-variant=\"{}\"", line.variant_name());
             assert!(html.contains(&place), "{} {place}", entry.about.id);

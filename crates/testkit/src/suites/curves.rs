@@ -3,8 +3,8 @@
 //! A curve that is no exact value has a row in the lesson's `curves.txt`: the experiment, the curve's index, and
 //! `at-most`, `at-least` or the percentage by which the points may differ.
 
-use crate::Tested;
 use crate::seeds::share;
+use crate::{Lack, Tested};
 use kit::session::experiment::{Experiment, Sample, Summary, trial_seed};
 use kit::session::{Param, ParamKind, Params, span};
 
@@ -135,6 +135,17 @@ fn misses(experiment: &Experiment, params: &Params, rows: &[String]) -> Vec<Stri
 
 pub fn points_lie_on_their_curves_at_the_ends_of_every_range(entry: &Tested) {
     let rows = entry.rows("curves.txt");
+    let curves = (entry.experiments)().iter().flat_map(|experiment| {
+        let theories = experiment.theory.iter().enumerate();
+        let curves = theories.filter(|(_, theory)| theory.about.is_some());
+        curves.map(|(curve, _)| format!("{} {curve} ", experiment.id))
+    });
+    let curves: Vec<String> = curves.collect();
+    entry.assert_has(Lack::Curves, !curves.is_empty());
+    for row in &rows {
+        let is_known = curves.iter().any(|curve| row.starts_with(curve));
+        assert!(is_known, "curves.txt: `{row}` is about no curve");
+    }
     // `NETSPLIT_EXPERIMENT=ID` takes one experiment alone.
     let only = std::env::var("NETSPLIT_EXPERIMENT").ok();
     let mut missed = Vec::new();

@@ -7,8 +7,8 @@ use kit::entry::Entry;
 use kit::scene::Span;
 use kit::session::{Cut, Params, Session, SpaceTime};
 
-/// A run in which clients ask all the while and a node crashes and comes back, as a diagram of all of it.
-fn busy(entry: &Entry, seed: u64) -> SpaceTime {
+/// A run in which clients ask all the while and a node crashes and comes back.
+fn busy(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let mut session = open(entry, seed);
     for round in 0..12 {
         session.advance(Micros::from_ms(round * 100), 500);
@@ -27,11 +27,15 @@ fn busy(entry: &Entry, seed: u64) -> SpaceTime {
         }
     }
     session.advance(Micros::from_ms(1_300), 2_000);
-    session.space_time(Micros::ZERO, session.status().now, usize::MAX)
+    session
 }
 
 fn busy_runs(entry: &Entry) -> impl Iterator<Item = (&'static str, SpaceTime)> {
-    (0..3).map(move |seed| (entry.about.id, busy(entry, seed)))
+    (0..3).map(move |seed| {
+        let run = busy(entry, seed);
+        let diagram = run.space_time(Micros::ZERO, run.status().now, usize::MAX);
+        (entry.about.id, diagram)
+    })
 }
 
 fn open(entry: &Entry, seed: u64) -> Box<dyn Session> {
@@ -81,9 +85,9 @@ pub fn spans(session: &dyn Session) -> Vec<Span> {
     session.spans(Micros::ZERO, Micros::MAX, usize::MAX, Lang::En)
 }
 
+/// A busy run has spans exactly if the page offers their diagram.
 pub fn only_lessons_that_read_spans_have_them(entry: &Tested) {
-    let session = open(entry, 1);
-    if !session.has_spans() {
-        assert_eq!(spans(&*session), [], "{}", entry.about.id);
-    }
+    let session = busy(entry, 1);
+    let has_spans = !spans(&*session).is_empty();
+    assert_eq!(has_spans, session.has_spans(), "{}", entry.about.id);
 }

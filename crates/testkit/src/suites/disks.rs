@@ -1,6 +1,7 @@
 //! A faulty disk may break a property of any lesson, but it must never cause a panic or a hang.
 
 use crate::Tested;
+use crate::seeds::seeds;
 use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, Micros, NodeFault, Random};
 use kit::entry::Entry;
@@ -37,6 +38,7 @@ fn mistreat(entry: &Entry, params: &Params, seed: u64) {
     let mut random = Random::stream(seed, 0);
     let mut below = |count: usize| random.below(count as u64) as usize;
     let nodes = run.nodes();
+    let mut has_struck_a_disk = false;
     for round in 1..=150 {
         let mut acts = vec![Input::node(
             nodes[below(nodes.len())].0,
@@ -49,8 +51,9 @@ fn mistreat(entry: &Entry, params: &Params, seed: u64) {
         let ask = requests.get(below(requests.len().max(1)));
         acts.extend(ask.map(|ask| Input::Request(ask.node, ask.request.clone())));
         for act in acts {
+            let is_of_disk = matches!(act, Input::Node(_, NodeFault::Disk(_)));
             // Some acts are refused, such as the restart of a running node.
-            let _ = run.inject(act);
+            has_struck_a_disk |= run.inject(act).is_ok() && is_of_disk;
         }
         let before = run.status();
         let pause = Micros::from_ms([3, 15, 60, 400][below(4)]);
@@ -60,6 +63,7 @@ fn mistreat(entry: &Entry, params: &Params, seed: u64) {
             look_at(&*run);
         }
     }
+    assert_eq!(has_struck_a_disk, entry.has_disks);
     if let Ok(link) = run.link() {
         // Any verdict will do.
         let _ = (entry.linearity)(&link, 100, Lang::En);
@@ -73,7 +77,7 @@ pub fn it_neither_panics_nor_hangs_on_faulty_disks(entry: &Tested) {
     for (place, params) in entry.fuzzed().iter().enumerate() {
         let fails = |seed: &u64| catch_unwind(|| mistreat(entry, params, *seed)).is_err();
         failed.extend(
-            (0..RUNS)
+            (0..seeds(RUNS))
                 .find(fails)
                 .map(|seed| (entry.about.id, place, seed)),
         );

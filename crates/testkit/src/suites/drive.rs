@@ -74,34 +74,42 @@ pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut dyn Session)) {
     }
 }
 
-pub fn continue_alone_leads_through_every_story(entry: &Tested) {
-    every(entry, |entry, run| {
-        let id = entry.about.id;
-        let mut presses = 0;
-        while let Some(pressed) = press(run) {
-            let took = pressed.real_us() / 1_000;
-            assert_eq!(
-                pressed.driven,
-                Driven::Arrived,
-                "{id}: {} after {took} ms",
-                pressed.id
-            );
-            assert!(
-                pressed.real_us() <= CONTINUE_US_MAX,
-                "{id}: {} takes {took} ms",
-                pressed.id
-            );
-            presses += 1;
-        }
-        let story = run.story();
-        let missed = story.iter().filter(|step| step.reached.is_none());
-        assert_eq!(missed.count(), 0, "{id}");
-        assert!(
-            presses >= story.len() - 1,
-            "{id}: {presses} presses for {} steps",
-            story.len()
+/// Presses *Continue* to the end of the story, and calls `look` before the first press and after each. Every press
+/// must arrive in time, and its messages must be slow enough to follow. Returns how many presses did not skim.
+pub(super) fn walk(id: &str, run: &mut dyn Session, mut look: impl FnMut(&dyn Session)) -> usize {
+    let (mut presses, mut watched) = (0, 0);
+    look(run);
+    while let Some(pressed) = press(run) {
+        let at = format!(
+            "{id}: {} after {} ms",
+            pressed.id,
+            pressed.real_us() / 1_000
         );
-    });
+        assert_eq!(pressed.driven, Driven::Arrived, "{at}");
+        assert!(pressed.real_us() <= CONTINUE_US_MAX, "{at}");
+        if !pressed.skims {
+            let mut found = hurried(run, &pressed);
+            found.retain(|words| is_followed(words));
+            assert!(found.is_empty(), "{at}: {found:?}");
+            watched += 1;
+        }
+        presses += 1;
+        look(run);
+    }
+    let story = run.story();
+    let missed = story.iter().filter(|step| step.reached.is_none());
+    assert_eq!(missed.count(), 0, "{id}");
+    let steps = story.len();
+    assert!(
+        presses >= steps - 1,
+        "{id}: {presses} presses for {steps} steps"
+    );
+    watched
+}
+
+#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
+pub fn continue_alone_leads_through_every_story(entry: &Tested) {
+    super::stage::every_story_can_be_followed_and_read(entry);
 }
 
 /// The messages that went by too quickly to be followed while a press of *Continue* went on, in words.
@@ -130,20 +138,7 @@ pub fn is_followed(words: &str) -> bool {
         .any(|letters| words.starts_with(letters))
 }
 
+#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
 pub fn messages_take_their_time_on_the_stage(entry: &Tested) {
-    every(entry, |entry, run| {
-        while let Some(pressed) = press(run) {
-            if pressed.skims || pressed.driven != Driven::Arrived {
-                continue;
-            }
-            let mut found = hurried(run, &pressed);
-            found.retain(|words| is_followed(words));
-            assert!(
-                found.is_empty(),
-                "{}: {}: {found:?}",
-                entry.about.id,
-                pressed.id
-            );
-        }
-    });
+    super::stage::every_story_can_be_followed_and_read(entry);
 }

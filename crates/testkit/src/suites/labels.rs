@@ -1,15 +1,15 @@
-//! What is written on the stage can be read: no label lies upon another, upon a node, or beyond
-//! the stage, and no lost message's reason upon any of them, whatever happens in a run.
+//! The checks of [`kit::scene::labels`], which the page does not draw. No lesson runs them: the names stay for programs
+//! that were written against them, and the tests lead to those of the stage that is drawn.
+#![allow(deprecated)]
 
+use super::{alive, stage};
 use crate::Tested;
-use crate::seeds::share;
 use engine::i18n::Lang;
 use engine::sim::Micros;
-use kit::entry::Entry;
 use kit::scene::{Area, Label, Point, Says, Scene, SceneMessage, SceneNode, labels, reasons};
 use kit::session::describe::loss_words;
 use kit::session::words::{NamesOf, parse};
-use kit::session::{ParamKind, Params, Session, words::Act};
+use kit::session::{Session, words::Act};
 
 /// How far apart the moments that are looked at are.
 const EVERY: Micros = Micros::from_ms(11);
@@ -83,31 +83,8 @@ pub fn drawn(scene: &Scene, lang: Lang) -> (Vec<Label>, Vec<Area>) {
     (labels, told.into_iter().map(|(_, area)| area).collect())
 }
 
-/// Looks at every moment of a run, in turns in both languages.
-fn read_all(run: &mut dyn Session, end: Micros, name: &str) {
-    run.set_questions(false);
-    let mut lang = Lang::Zh;
-    each_moment(run, "", end, |scene| {
-        lang = if lang == Lang::En { Lang::Zh } else { Lang::En };
-        let (labels, told) = drawn(scene, lang);
-        let found = overlaps(scene, &labels, &told);
-        assert!(found.is_empty(), "{name}: {found:#?}");
-    });
-}
-
 pub fn every_lesson_and_stored_run_can_be_read(entry: &Tested) {
-    let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("defaults hold");
-    read_all(&mut *run, Micros::from_s(2), entry.about.id);
-    for stored in share((entry.stored)()) {
-        let mut run = (entry.open_link)(&stored.link).expect("a stored run opens");
-        let end = run.status().known_until.min(Micros::from_s(20));
-        run.seek_time(Micros::ZERO);
-        read_all(
-            &mut *run,
-            end,
-            &format!("{} {}", entry.about.id, stored.name),
-        );
-    }
+    stage::no_plates_meet_in_any_stored_run(entry);
 }
 
 /// What a message takes where it is drawn largest.
@@ -134,18 +111,7 @@ pub fn covered(scene: &Scene, at: Micros) -> Vec<String> {
 }
 
 pub fn the_picture_on_the_home_page_is_clear(entry: &Tested) {
-    for lang in Lang::ALL {
-        let picture = kit::entry::glimpse(entry, lang).expect("its defaults can be opened");
-        let (labels, told) = drawn(&picture.scene, lang);
-        assert!(overlaps(&picture.scene, &labels, &told).is_empty());
-        let id = entry.about.id;
-        assert!(
-            !picture.scene.messages.is_empty(),
-            "{id}: something goes on"
-        );
-        let covered = covered(&picture.scene, picture.at);
-        assert!(covered.is_empty(), "{id}: {covered:#?}");
-    }
+    alive::every_lesson_opens_alive(entry);
 }
 
 /// How far round a server's name nothing passes: half of its two letters, and half of a message.
@@ -177,48 +143,6 @@ pub fn names_passed(scene: &Scene) -> Vec<String> {
 /// How far from the middle of a link messages travel.
 const LANE: f64 = 9.0;
 
-/// The values of a choice, and the largest of a range.
-fn values(kind: &ParamKind) -> Vec<i64> {
-    match kind {
-        ParamKind::Range(_, most, _) => vec![*most],
-        kind => kind.choices().iter().map(|choice| choice.value).collect(),
-    }
-}
-
-/// Every lesson as it opens, and each of its tracks with as many nodes as it can have.
-fn stages(entry: &Entry) -> Vec<(String, Scene)> {
-    let mut stages = Vec::new();
-    let defaults = Params::defaults(entry.params);
-    let mode = entry.params.iter().find(|param| param.key == "mode");
-    for mode in mode.map_or(vec![0], |mode| values(&mode.kind)) {
-        for is_full in [false, true] {
-            let mut params = defaults.clone();
-            for param in entry.params {
-                let most = match param.key {
-                    "mode" => mode,
-                    "nodes" | "modules" | "voters" | "generals" | "proposers" | "clients"
-                        if is_full =>
-                    {
-                        *values(&param.kind).last().expect("it has a value")
-                    }
-                    _ => continue,
-                };
-                params = params
-                    .with(entry.params, param.key, most)
-                    .expect("it is allowed");
-            }
-            let name = format!("{} {params:?}", entry.about.id);
-            let run = (entry.open)(params, 1).expect("these parameters are allowed");
-            stages.push((name, run.scene(Micros::ZERO, Lang::En)));
-        }
-    }
-    stages
-}
-
 pub fn no_message_passes_over_the_name_of_another_node(entry: &Tested) {
-    for (name, scene) in stages(entry) {
-        assert!(!scene.links.is_empty(), "{name}");
-        let found = names_passed(&scene);
-        assert!(found.is_empty(), "{name}: {found:#?}");
-    }
+    stage::no_plates_meet_on_the_fullest_stage(entry);
 }

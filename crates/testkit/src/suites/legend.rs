@@ -1,11 +1,11 @@
 //! The stage's legend has every message that is ever on the stage, and what words name is there to be seen.
 
-use crate::Tested;
+use crate::seeds::seeds;
+use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use engine::sim::Micros;
-use kit::scene::{Glyph, Scene, Shape};
+use kit::scene::{Glyph, Scene, SceneMessage, Shape};
 use kit::session::Session;
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -48,59 +48,72 @@ fn kinds<'a>(legend: &'a [Vec<&'static str>], glyph: &Glyph) -> Vec<&'a Vec<&'st
     legend.iter().filter(is_it).collect()
 }
 
-/// Looks at the stage after each step of every stored run of a lesson, for as long as `look` gives true.
-fn every_scene(entry: &Tested, lang: Lang, mut look: impl FnMut(&dyn Session, &Scene) -> bool) {
-    for line in entry.read("runs.txt").lines() {
-        let (_, link) = line.split_once(' ').expect("a name and a link");
-        let mut run = (entry.open_link)(link).expect("a stored run opens");
-        run.set_questions(false);
-        run.seek(0);
-        for _ in 0..STEPS {
-            if !look(&*run, &run.scene(Micros::ZERO, lang)) {
-                return;
-            }
-            if !run.step() {
-                break;
-            }
+/// Looks at the stage after each step of a stored run, for as long as `look` gives true; returns its last answer.
+fn scenes_of(
+    entry: &Tested,
+    line: &str,
+    lang: Lang,
+    mut look: impl FnMut(&dyn Session, &Scene) -> bool,
+) -> bool {
+    let (_, link) = line.split_once(' ').expect("a name and a link");
+    let mut run = (entry.open_link)(link).expect("a stored run opens");
+    run.set_questions(false);
+    run.seek(0);
+    for _ in 0..STEPS {
+        if !look(&*run, &run.scene(Micros::ZERO, lang)) {
+            return false;
+        }
+        if !run.step() {
+            break;
         }
     }
+    true
 }
 
 pub fn every_message_is_in_the_legend_once_and_every_line_is_of_a_message(entry: &Tested) {
-    let id = entry.about.id;
+    let (id, source) = (entry.about.id, source(entry));
     let legend = rows(entry, Lang::En, "legend");
-    let mut seen = BTreeSet::new();
-    every_scene(entry, Lang::En, |_, scene| {
-        for message in &scene.messages {
-            let kinds = kinds(&legend, &message.glyph);
-            let [kind] = kinds[..] else {
-                panic!(
-                    "{id}: {:?} is in the legend {} times",
-                    message.glyph,
-                    kinds.len()
-                );
-            };
-            seen.insert(kind.clone());
+    let mut unseen = legend.clone();
+    unseen.retain(|row| !source.contains(&format!("(\"{}\",", row[0])));
+    let (stored, mut has_messages) = (entry.rows("runs.txt"), false);
+    for (place, line) in (0..).zip(&stored) {
+        // Beyond its share, a brief run goes on only for what it has yet to see.
+        if place >= seeds(stored.len() as u64) && has_messages && unseen.is_empty() {
+            break;
         }
-        true
-    });
-    let is_drawn = |letters: &str| source(entry).contains(&format!("(\"{letters}\","));
-    for row in legend.iter().filter(|row| !seen.contains(*row)) {
-        assert!(
-            is_drawn(row[0]),
-            "{id}: the legend has {row:?}, and no message has such letters"
-        );
+        scenes_of(entry, line, Lang::En, |_, scene| {
+            for SceneMessage { glyph, .. } in &scene.messages {
+                let kinds = kinds(&legend, glyph);
+                let [kind] = kinds[..] else {
+                    panic!("{id}: {glyph:?} is in the legend {} times", kinds.len());
+                };
+                unseen.retain(|row| row != kind);
+                has_messages = true;
+            }
+            true
+        });
     }
+    assert!(has_messages, "{id}: no stored run has a message");
+    assert!(
+        unseen.is_empty(),
+        "{id}: no message has the letters of {unseen:?}"
+    );
 }
 
 pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
     for lang in Lang::ALL {
         let id = entry.about.id;
         let mut unseen = rows(entry, lang, "named");
-        every_scene(entry, lang, |run, scene| {
-            unseen.retain(|row| !is_there(run, scene, row[1], row[2]));
-            !unseen.is_empty()
-        });
+        entry.assert_has(Lack::StageTerms, !unseen.is_empty());
+        for line in entry.rows("runs.txt") {
+            let is_any_left = scenes_of(entry, &line, lang, |run, scene| {
+                unseen.retain(|row| !is_there(run, scene, row[1], row[2]));
+                !unseen.is_empty()
+            });
+            if !is_any_left {
+                break;
+            }
+        }
         assert_eq!(
             unseen, [[""; 0]; 0],
             "{id} in {lang:?}: named nowhere on the stage"

@@ -5,7 +5,7 @@
 //! experiment asks something else, or the engine does), `NETSPLIT_WRITE=1 cargo test -p lesson-NAME measure::` writes
 //! it anew; see CONTRIBUTING.md on digests.
 
-use crate::Tested;
+use crate::{Lack, Tested};
 use kit::session::Params;
 use kit::session::experiment::Experiment;
 use kit::session::measurement::Measurement;
@@ -13,6 +13,12 @@ use xxhash_rust::xxh64::Xxh64;
 
 /// Few enough for a build that is not optimised.
 const TRIALS: u32 = 4;
+
+fn experiments(entry: &Tested) -> &'static [Experiment] {
+    let experiments = (entry.experiments)();
+    entry.assert_has(Lack::Experiments, !experiments.is_empty());
+    experiments
+}
 
 fn measured(experiment: &'static Experiment, seed: u64) -> Measurement {
     let params = Params::defaults(experiment.params);
@@ -45,12 +51,12 @@ pub fn experiments_give_the_numbers_that_are_recorded(entry: &Tested) {
     };
     entry.compare(
         "measured.txt",
-        &(entry.experiments)().iter().map(line).collect::<String>(),
+        &experiments(entry).iter().map(line).collect::<String>(),
     );
 }
 
 pub fn another_seed_gives_other_numbers_where_chance_has_a_part(entry: &Tested) {
-    for experiment in crate::seeds::share((entry.experiments)().iter().collect()) {
+    for experiment in crate::seeds::share(experiments(entry).iter().collect()) {
         let (one, other) = (measured(experiment, 1), measured(experiment, 2));
         let differ = digest(&one) != digest(&other);
         assert_eq!(differ, varies(&one), "{}", experiment.id);
@@ -66,7 +72,7 @@ fn varies(run: &Measurement) -> bool {
 }
 
 pub fn every_experiment_can_be_drawn_and_named(entry: &Tested) {
-    for experiment in (entry.experiments)() {
+    for experiment in experiments(entry) {
         let params = Params::defaults(experiment.params);
         let xs = (experiment.points)(&params);
         let series = (experiment.series)(&params);

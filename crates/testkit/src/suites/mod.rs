@@ -10,6 +10,8 @@ pub mod built;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod code;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod correct;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod curves;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod diagrams;
@@ -18,6 +20,7 @@ pub mod disks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod drive;
 #[cfg(not(target_arch = "wasm32"))]
+#[deprecated(note = "the stage draws plates: see `stage`")]
 pub mod labels;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
@@ -39,10 +42,18 @@ pub mod tasks;
 pub mod teaching;
 
 /// Defines the tests of a lesson, given its `ENTRY`, in a test program of the lesson's package.
+///
+/// A test that meets no case fails, unless the lesson says why it has none. So does a reason that is not needed. See
+/// [`Lack`](crate::Lack) for the names:
+///
+/// ```text
+/// lesson_tests!(lesson_echo::ENTRY, lacks { Experiments: "nothing in it is left to chance" });
+/// ```
 #[macro_export]
 macro_rules! lesson_tests {
-    ($lesson:ident::ENTRY) => {
-        static TESTED: $crate::Tested = $crate::Tested::new(&$lesson::ENTRY, env!("CARGO_MANIFEST_DIR"));
+    ($lesson:ident::ENTRY $(, lacks { $($lack:ident: $why:literal),+ $(,)? })?) => {
+        static TESTED: $crate::Tested = $crate::Tested::new(&$lesson::ENTRY, env!("CARGO_MANIFEST_DIR"))
+            .lacking(&[$($(($crate::Lack::$lack, $why)),+)?]);
         #[test]
         fn every_variant_is_found_within_its_runs_and_made_small_also_by_the_page() {
             $crate::suites::broken::every_variant_is_found(&TESTED, $lesson::HUNTER);
@@ -52,12 +63,9 @@ macro_rules! lesson_tests {
                 every_lesson_opens_alive;
             broken:
                 every_variant_is_listed,
-                what_is_stored_breaks_what_is_listed,
-                the_correct_protocol_holds_where_its_variants_break,
-                every_correct_protocol_holds_for_a_share_of_the_seeds;
+                what_is_stored_breaks_what_is_listed;
             built:
                 a_lesson_with_several_variants_has_a_rule_to_build,
-                the_right_lines_hold,
                 the_right_lines_get_on,
                 each_single_mistake_is_caught,
                 an_idle_line_changes_no_step,
@@ -68,6 +76,8 @@ macro_rules! lesson_tests {
                 every_rule_mixes_lines_that_belong_with_lines_that_do_not;
             code:
                 every_handler_that_a_lesson_names_is_in_its_source;
+            correct:
+                the_correct_protocol_holds_in_every_setting;
             curves:
                 points_lie_on_their_curves_at_the_ends_of_every_range;
             diagrams:
@@ -76,13 +86,6 @@ macro_rules! lesson_tests {
                 only_lessons_that_read_spans_have_them;
             disks:
                 it_neither_panics_nor_hangs_on_faulty_disks;
-            drive:
-                continue_alone_leads_through_every_story,
-                messages_take_their_time_on_the_stage;
-            labels:
-                every_lesson_and_stored_run_can_be_read,
-                the_picture_on_the_home_page_is_clear,
-                no_message_passes_over_the_name_of_another_node;
             legend:
                 every_message_is_in_the_legend_once_and_every_line_is_of_a_message,
                 what_words_name_is_on_the_stage_in_both_languages;
@@ -108,10 +111,9 @@ macro_rules! lesson_tests {
                 a_branch_is_a_run_of_its_own_and_leaves_the_other_alone,
                 a_replay_with_an_act_moved_left_out_or_changed_is_told_apart;
             stage:
-                every_card_can_be_read_on_every_screen,
-                every_sentence_has_a_subject_whatever_the_seed,
+                every_story_can_be_followed_and_read,
                 no_plates_meet_in_any_stored_run,
-                a_replay_without_ends_otherwise;
+                no_plates_meet_on_the_fullest_stage;
             story:
                 stories_come_to_their_end,
                 every_story_step_question_and_task_has_its_words;

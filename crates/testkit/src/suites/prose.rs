@@ -247,6 +247,8 @@ pub fn every_term_is_explained_before_it_is_used(entry: &Tested) {
         let is_read = |id: &str| id == "hook" || id.starts_with("story.");
         let cards = text.sections.iter().filter(|section| is_read(&section.id));
         let cards: Vec<(&str, &[String])> = cards.map(|card| (&*card.id, &*card.terms)).collect();
+        let has_terms = cards.iter().any(|(_, terms)| !terms.is_empty());
+        assert!(has_terms, "{}: no card uses a term", text.tag);
         assert_eq!(
             too_early(&cards, &explained),
             Vec::<String>::new(),

@@ -1,15 +1,17 @@
-//! The stage at every card of every story: it can be read on a laptop, a phone and a projector, in both languages.
+//! Every story by *Continue* alone, and the stage at each of its cards: it can be read on a laptop, a phone and a
+//! projector, in both languages.
 //!
 //! With `NETSPLIT_SHOTS=FOLDER` the cards are also written there as pages, to be looked at.
 
-use super::drive::{open, press};
+use super::drive::{open, walk};
 use super::story::tracks;
-use crate::Tested;
+use crate::seeds::share;
+use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::board::{Board, Layout, Showing};
 use kit::scene::{Glyph, Point};
-use kit::session::{Driven, Session};
+use kit::session::{ParamKind, Session};
 use std::path::Path;
 
 /// The stage of a screen of 1366 by 768, of one of 390 by 844, and of a projector, before it is enlarged.
@@ -31,21 +33,8 @@ const SCREEN_AREAS: [f64; 3] = [1366.0 * 768.0, 390.0 * 844.0, 900.0 * 506.0];
 /// How much of the screen the drawing takes at least, at the median card.
 const SHARE_MIN: f64 = 0.38;
 
-/// Calls `look` at each card of each story, with the card's place and its name.
-fn at_cards(entry: &Tested, seed: u64, mut look: impl FnMut(&dyn Session, usize, &'static str)) {
-    for params in tracks(entry) {
-        let mut run = open(entry, &params, seed);
-        loop {
-            let story = run.story();
-            if let Some(card) = story.iter().rposition(|step| step.reached.is_some()) {
-                look(&*run, card, story[card].id);
-            }
-            if press(&mut *run).is_none_or(|pressed| pressed.driven != Driven::Arrived) {
-                break;
-            }
-        }
-    }
-}
+/// The seed that a visitor begins with.
+const SEED: u64 = 1;
 
 fn section(entry: &Tested, lang: Lang, name: &str) -> (&'static str, &'static str) {
     let found = entry.prose(lang).iter().find(|(id, ..)| *id == name);
@@ -92,53 +81,95 @@ fn strange_chips(html: &str, drawn: &str) -> Vec<String> {
         .collect()
 }
 
-pub fn every_card_can_be_read_on_every_screen(entry: &Tested) {
-    let mut flaws = Vec::new();
-    for ((screen, size), whole) in SCREENS.into_iter().zip(SCREEN_AREAS) {
-        for lang in Lang::ALL {
-            let (mut shares, mut shots) = (Vec::new(), String::new());
-            at_cards(entry, 1, |run, card, id| {
-                let board = board(entry, run, Some(card), lang, size);
-                let (title, html) = section(entry, lang, &format!("story.{id}"));
-                let still = board.still(run.status().now);
-                shots += &format!(
-                    "<figure data-card=\"{id}\"><div class=\"stage\">{still}</div>\
-                     <figcaption class=\"prose\"><h2>{id}: {title}</h2>{html}</figcaption></figure>"
-                );
-                assert_eq!(board.figures.len(), run.nodes().len());
-                if has_zones(run) {
-                    let found = board.flaws().into_iter().chain(strange_chips(html, &still));
-                    flaws.extend(
-                        found.map(|flaw| format!("{id}, {screen}, {}: {flaw}", lang.tag())),
-                    );
-                    shares.extend(
-                        board
-                            .drawing()
-                            .map(|area| area.size.x * area.size.y / whole),
-                    );
-                }
-            });
-            keep_shots(
-                &format!("{}.{screen}.{}", entry.about.id, lang.tag()),
-                &shots,
-            );
-            shares.sort_by(f64::total_cmp);
-            if let Some(share) = shares
-                .get(shares.len() / 2)
-                .filter(|share| **share < SHARE_MIN)
-            {
-                flaws.push(format!(
-                    "{screen}: the drawing takes only {share:.2} of the screen"
-                ));
-            }
+/// The cards of a lesson on one screen, in one language.
+struct Shown {
+    screen: usize,
+    lang: Lang,
+    /// How much of the screen the drawing takes at each card.
+    shares: Vec<f64>,
+    shots: String,
+    flaws: Vec<String>,
+}
+
+impl Shown {
+    fn add_card(&mut self, entry: &Tested, run: &dyn Session, card: usize, id: &str) {
+        let ((screen, size), lang) = (SCREENS[self.screen], self.lang);
+        let board = board(entry, run, Some(card), lang, size);
+        let (title, html) = section(entry, lang, &format!("story.{id}"));
+        let still = board.still(run.status().now);
+        self.shots += &format!(
+            "<figure data-card=\"{id}\"><div class=\"stage\">{still}</div>\
+             <figcaption class=\"prose\"><h2>{id}: {title}</h2>{html}</figcaption></figure>"
+        );
+        assert_eq!(board.figures.len(), run.nodes().len());
+        entry.assert_has(Lack::Zones, has_zones(run));
+        if has_zones(run) {
+            let found = board.flaws().into_iter().chain(strange_chips(html, &still));
+            let placed = |flaw| format!("{id}, {screen}, {}: {flaw}", lang.tag());
+            self.flaws.extend(found.map(placed));
+            let size = board.drawing().map(|area| area.size.x * area.size.y);
+            self.shares
+                .extend(size.map(|size| size / SCREEN_AREAS[self.screen]));
         }
     }
+
+    /// Keeps the shots, and returns all flaws.
+    fn finish(mut self, lesson: &str) -> Vec<String> {
+        let (screen, _) = SCREENS[self.screen];
+        let name = format!("{lesson}.{screen}.{}", self.lang.tag());
+        keep_shots(&name, &self.shots);
+        self.shares.sort_by(f64::total_cmp);
+        let median = self.shares.get(self.shares.len() / 2);
+        if let Some(share) = median.filter(|share| **share < SHARE_MIN) {
+            let flaw = format!("{screen}: the drawing takes only {share:.2} of the screen");
+            self.flaws.push(flaw);
+        }
+        self.flaws
+    }
+}
+
+/// A walk through a story costs far more than the checks at its cards, so they all share one.
+pub fn every_story_can_be_followed_and_read(entry: &Tested) {
+    let on_screen = |screen| {
+        Lang::ALL.map(|lang| Shown {
+            screen,
+            lang,
+            shares: Vec::new(),
+            shots: String::new(),
+            flaws: Vec::new(),
+        })
+    };
+    let mut all: Vec<Shown> = (0..SCREENS.len()).flat_map(on_screen).collect();
+    let (id, mut watched) = (entry.about.id, 0);
+    let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
+    for seed in share(vec![5, 2, SEED]) {
+        for params in tracks(entry) {
+            let name = format!("{id}, seed {seed}");
+            watched += walk(&name, &mut *open(entry, &params, seed), |run| {
+                let story = run.story();
+                let Some(card) = story.iter().rposition(|step| step.reached.is_some()) else {
+                    return;
+                };
+                let id = story[card].id;
+                assert_sentences_have_subjects(entry, run, card, id);
+                if seed == SEED {
+                    for shown in &mut all {
+                        shown.add_card(entry, run, card, id);
+                    }
+                    replayed += replay_without(entry, run, id);
+                    (offered, is_laid_out) = (run.without().len(), has_zones(run));
+                }
+            });
+        }
+    }
+    assert!(watched > 0, "{id}: every step of every story skims");
+    assert_eq!(replayed, offered, "each replay is offered by a card");
     assert!(
-        flaws.is_empty(),
-        "{}:\n{}",
-        entry.about.id,
-        flaws.join("\n")
+        replayed > 0 || !is_laid_out,
+        "a lesson with zones offers a replay"
     );
+    let flaws: Vec<String> = all.into_iter().flat_map(|it| it.finish(id)).collect();
+    assert!(flaws.is_empty(), "{id}:\n{}", flaws.join("\n"));
 }
 
 fn keep_shots(name: &str, figures: &str) {
@@ -157,20 +188,17 @@ fn keep_shots(name: &str, figures: &str) {
         .expect("the page can be written");
 }
 
-pub fn every_sentence_has_a_subject_whatever_the_seed(entry: &Tested) {
-    for seed in [1, 2, 5] {
-        at_cards(entry, seed, |run, card, id| {
-            let staging = run.staging(Micros::ZERO, Some(card), Lang::En);
-            let card = staging.card.expect("a card was asked for");
-            let at = format!("{}, {id}, seed {seed}: {:?}", entry.about.id, card.pins);
-            assert_eq!(card.told(), card.pins.len(), "{at}");
-            assert_eq!(has_zones(run), (1..=3).contains(&card.pins.len()), "{at}");
-            for lang in Lang::ALL.into_iter().filter(|_| has_zones(run)) {
-                let (_, html) = section(entry, lang, &format!("story.{id}"));
-                assert!(html.starts_with("<ol>"), "{at}");
-                assert_eq!(html.matches("<li>").count(), card.pins.len(), "{at}");
-            }
-        });
+fn assert_sentences_have_subjects(entry: &Tested, run: &dyn Session, card: usize, id: &str) {
+    let staging = run.staging(Micros::ZERO, Some(card), Lang::En);
+    let card = staging.card.expect("a card was asked for");
+    let (lesson, seed) = (entry.about.id, run.seed());
+    let at = format!("{lesson}, {id}, seed {seed}: {:?}", card.pins);
+    assert_eq!(card.told(), card.pins.len(), "{at}");
+    assert_eq!(has_zones(run), (1..=3).contains(&card.pins.len()), "{at}");
+    for lang in Lang::ALL.into_iter().filter(|_| has_zones(run)) {
+        let (_, html) = section(entry, lang, &format!("story.{id}"));
+        assert!(html.starts_with("<ol>"), "{at}");
+        assert_eq!(html.matches("<li>").count(), card.pins.len(), "{at}");
     }
 }
 
@@ -182,48 +210,85 @@ pub fn no_plates_meet_in_any_stored_run(entry: &Tested) {
         for card in 0..run.story().len() {
             board(entry, &*run, Some(card), Lang::Zh, SCREENS[1].1);
         }
-        for (screen, size) in SCREENS {
-            let figures = board(entry, &*run, None, Lang::En, size).figures;
-            for (k, plate) in figures
+        assert_plates_apart(entry, &*run, name);
+    }
+}
+
+fn assert_plates_apart(entry: &Tested, run: &dyn Session, name: &str) {
+    for (screen, size) in SCREENS {
+        let figures = board(entry, run, None, Lang::En, size).figures;
+        assert_eq!(figures.len(), run.nodes().len(), "{name}, {screen}");
+        for (k, plate) in figures.iter().enumerate().filter(|(_, it)| !it.is_dot) {
+            let met = figures
                 .iter()
-                .enumerate()
-                .filter(|(_, figure)| !figure.is_dot)
-            {
-                let met = figures
-                    .iter()
-                    .position(|other| other != plate && other.area.meets(&plate.area));
-                assert_eq!(met, None, "{name}, {screen}: node {k}");
-            }
+                .position(|other| other != plate && other.area.meets(&plate.area));
+            assert_eq!(met, None, "{name}, {screen}: node {k}");
         }
     }
 }
 
-pub fn a_replay_without_ends_otherwise(entry: &Tested) {
-    let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
-    at_cards(entry, 1, |run, _, id| {
-        (offered, is_laid_out) = (run.without().len(), is_laid_out || has_zones(run));
-        for without in run.without().iter().filter(|without| without.card == id) {
-            let [with, lacking] = without
-                .both(run, entry.open)
-                .expect("its parameters are the lesson's");
-            assert_eq!(with.script(), run.script(), "{id}: the acts are the same");
-            assert_eq!(
-                lacking.script().0.len(),
-                run.script().0.len(),
-                "{id}: every act is done"
-            );
-            for lang in Lang::ALL {
-                let outcomes = [&with, &lacking].map(|run| run.outcome(id, lang));
-                println!("{id}: {outcomes:?}");
-                assert_ne!(outcomes[0], outcomes[1], "{id}");
-                assert_ne!(section(entry, lang, &format!("without.{id}")).0, "", "{id}");
-            }
-            replayed += 1;
-        }
+/// The parameters that count nodes.
+const COUNTS: [&str; 6] = [
+    "nodes",
+    "modules",
+    "voters",
+    "generals",
+    "proposers",
+    "clients",
+];
+
+/// Each algorithm, with as many nodes as it can have.
+pub fn no_plates_meet_on_the_fullest_stage(entry: &Tested) {
+    let counts = entry.params.iter().filter(|it| COUNTS.contains(&it.key));
+    let most = counts.filter_map(|spec| match spec.kind {
+        ParamKind::Range(_, most, _) => Some((spec.key, most)),
+        _ => Some((spec.key, spec.kind.choices().last()?.value)),
     });
-    assert_eq!(replayed, offered, "each is offered by a card");
-    assert!(
-        replayed > 0 || !is_laid_out,
-        "a lesson with zones offers one"
-    );
+    let most: Vec<_> = most.collect();
+    for params in entry.algorithms() {
+        let params = params.with_each(entry.params, &most);
+        let params = params.expect("these parameters are allowed");
+        let (run, name) = (open(entry, &params, 1), format!("{params:?}"));
+        let links = run.scene(Micros::ZERO, Lang::En).links;
+        assert!(!links.is_empty(), "{name}");
+        assert_plates_apart(entry, &*run, &name);
+    }
+}
+
+/// Each replay without the mechanism that this card offers ends otherwise. Returns how many there are.
+fn replay_without(entry: &Tested, run: &dyn Session, id: &str) -> usize {
+    let offered = || run.without().iter().filter(|without| without.card == id);
+    for without in offered() {
+        let [with, lacking] = without
+            .both(run, entry.open)
+            .expect("its parameters are the lesson's");
+        assert_eq!(with.script(), run.script(), "{id}: the acts are the same");
+        assert_eq!(
+            lacking.script().0.len(),
+            run.script().0.len(),
+            "{id}: every act is done"
+        );
+        for lang in Lang::ALL {
+            let outcomes = [&with, &lacking].map(|run| run.outcome(id, lang));
+            println!("{id}: {outcomes:?}");
+            assert_ne!(outcomes[0], outcomes[1], "{id}");
+            assert_ne!(section(entry, lang, &format!("without.{id}")).0, "", "{id}");
+        }
+    }
+    offered().count()
+}
+
+#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
+pub fn every_card_can_be_read_on_every_screen(entry: &Tested) {
+    every_story_can_be_followed_and_read(entry);
+}
+
+#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
+pub fn every_sentence_has_a_subject_whatever_the_seed(entry: &Tested) {
+    every_story_can_be_followed_and_read(entry);
+}
+
+#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
+pub fn a_replay_without_ends_otherwise(entry: &Tested) {
+    every_story_can_be_followed_and_read(entry);
 }

@@ -1,6 +1,7 @@
 //! Every story can be followed to its end, and every question has an answer that comes true.
 
 use crate::Tested;
+use crate::seeds::seeds;
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::entry::Entry;
@@ -60,7 +61,7 @@ fn follow(session: &mut dyn Session) -> Vec<&'static str> {
 
 pub fn stories_come_to_their_end(entry: &Tested) {
     for params in tracks(entry) {
-        for seed in 1..30 {
+        for seed in 1..=seeds(29) {
             let mut session = (entry.open)(params.clone(), seed).expect("a track can be opened");
             let asked = follow(&mut *session);
             let story = session.story();

@@ -1,12 +1,14 @@
 //! Every task of every lesson can be solved, can be failed, and is not fooled.
 
-use crate::Tested;
+use crate::seeds::share;
+use crate::{Lack, Tested};
 use engine::sim::Micros;
 use kit::entry::{Entry, StoredCheck, TaskScripts};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Params, Session, TaskView};
+use kit::session::{Params, Session, TaskView, VARIANT};
 
-const SEEDS: [u64; 5] = [1, 2, 3, 2_026, u64::MAX];
+/// A brief run takes the last.
+const SEEDS: [u64; 5] = [u64::MAX, 2_026, 3, 2, 1];
 
 fn open(entry: &Entry, task: &TaskScripts, seed: u64) -> Box<dyn Session> {
     let params = Params::defaults(entry.params)
@@ -39,7 +41,7 @@ fn each(entry: &Entry, check: impl Fn(&Entry, &TaskScripts, u64)) {
     let tasks = (entry.task_scripts)();
     assert!(!tasks.is_empty(), "{} has no tasks", entry.about.id);
     for task in &tasks {
-        for seed in SEEDS {
+        for seed in share(SEEDS.into()) {
             check(entry, task, seed);
         }
     }
@@ -76,27 +78,34 @@ pub fn doing_nothing_does_not(entry: &Tested) {
     });
 }
 
+/// The solution of a task that is set in a broken variant, played on the correct protocol.
 pub fn the_solution_in_other_parameters_does_not_count(entry: &Tested) {
-    for task in (entry.task_scripts)()
-        .iter()
-        .filter(|task| task.params.contains(&("variant", 1)))
-    {
-        let correct = TaskScripts {
-            params: &[],
-            ..*task
-        };
-        let view = played(entry, &correct, task.solution, 1);
-        assert!(!view.fits && view.solved.is_none());
+    let is_broken = |(key, value): &(&str, i64)| *key == VARIANT && *value != 0;
+    let mut tasks = (entry.task_scripts)();
+    tasks.retain(|task| task.params.iter().any(is_broken));
+    entry.assert_has(Lack::VariantTasks, !tasks.is_empty());
+    for task in tasks {
+        let params = Params::defaults(entry.params).with_each(entry.params, task.params);
+        let params = params.and_then(|params| params.with(entry.params, VARIANT, 0));
+        let session = params.and_then(|params| (entry.open)(params, 1));
+        let mut session = session.expect("every lesson has its correct protocol");
+        let script = parse(task.solution, &NamesOf(&*session)).expect("it is well formed");
+        // The correct protocol takes other steps, so it may refuse a later act.
+        let _ = play(&mut *session, &script);
+        let view = view(&*session, &task);
+        assert!(!view.fits && view.solved.is_none(), "{}", task.id);
     }
 }
 
 pub fn every_stored_run_shows_what_it_is_stored_for(entry: &Tested) {
-    let stored = (entry.stored)();
+    let stored = entry.stored_runs();
     assert!(stored.iter().any(|run| run.name.starts_with("mistake.")));
+    let idle = stored.iter().filter(|run| run.control_shows);
+    let idle: Vec<&str> = idle.map(|run| &*run.name).collect();
+    assert!(idle.is_empty(), "their controls show it too: {idle:?}");
     for checked in stored {
         let name = &checked.name;
         assert!(checked.shows, "{name} does not show it");
-        assert!(!checked.control_shows, "{name} is shown by any run");
         let mut run = (entry.open_link)(&checked.link).expect("a stored run opens");
         run.seek_time(Micros::ZERO);
         assert_eq!(run.status().now, Micros::ZERO);
@@ -109,17 +118,16 @@ pub fn the_links_of_stored_runs_are_those_in_the_file(entry: &Tested) {
     let line = |run: &StoredCheck| format!("{} {}\n", run.name, run.link);
     entry.compare(
         "runs.txt",
-        &(entry.stored)().iter().map(line).collect::<String>(),
+        &entry.stored_runs().iter().map(line).collect::<String>(),
     );
 }
 
 pub fn every_mistake_is_refuted_in_the_prose(entry: &Tested) {
-    let names: Vec<String> = (entry.stored)().into_iter().map(|run| run.name).collect();
     for lang in engine::i18n::Lang::ALL {
         for (section, ..) in entry.prose(lang) {
             if section.starts_with("mistake.") {
                 assert!(
-                    names.iter().any(|name| name == section),
+                    entry.stored_runs().iter().any(|run| run.name == *section),
                     "{section} has no run"
                 );
             }

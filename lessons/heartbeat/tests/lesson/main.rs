@@ -1,3 +1,8 @@
 //! The tests that every lesson passes.
 
-testkit::lesson_tests!(lesson_heartbeat::ENTRY);
+testkit::lesson_tests!(
+    lesson_heartbeat::ENTRY,
+    lacks {
+        StageTerms: "its glossary names no role, badge or timer of a node",
+    }
+);

@@ -1,14 +1,14 @@
-//! Thousands of random runs: Paxos holds whatever happens, with one value and with many, with
-//! majorities and with flexible quorums; and each broken variant is caught.
+//! Paxos holds with late messages, flexible quorums and other layouts; and a broken variant is also caught in the mode
+//! that the lesson does not look for it in.
 
 use engine::Check;
 use engine::sim::{Latency, Micros};
 use lesson_paxos::properties::properties;
 use lesson_paxos::protocol::{Command, Key, Mode, Paxos, Quorums, Request, Variant};
-use testkit::seeds::seeds;
+use testkit::seeds::runs;
 
 /// How many seeds the correct protocol must hold for.
-const SEEDS: u64 = 2_000;
+const SEEDS: u64 = 250;
 /// A broken variant must be caught within so many runs.
 const RUNS_MAX: u64 = 5_000;
 
@@ -64,8 +64,8 @@ fn check(paxos: &Paxos) -> Check<Paxos> {
     }
 }
 
-fn holds(paxos: &Paxos, runs: u64) {
-    check(paxos).fuzz(0..seeds(runs)).assert_holds();
+fn holds(paxos: &Paxos, full: u64) {
+    check(paxos).fuzz(0..runs(full)).assert_holds();
 }
 
 #[test]
@@ -100,8 +100,8 @@ fn roles_may_share_machines_or_not() {
         quorums: Quorums::majority(3),
         ..multi()
     };
-    holds(&together, 200);
-    holds(&apart, 200);
+    holds(&together, 50);
+    holds(&apart, 50);
 }
 
 fn is_caught(variant: Variant, paxos: Paxos) {
@@ -119,23 +119,19 @@ fn is_caught(variant: Variant, paxos: Paxos) {
 #[test]
 fn a_promise_that_is_not_persisted_is_caught() {
     is_caught(Variant::PromiseForgotten, Paxos::single(3, 3, 2));
-    is_caught(Variant::PromiseForgotten, multi());
 }
 
 #[test]
 fn proposers_that_ignore_votes_are_caught() {
-    is_caught(Variant::VotesIgnored, single());
     is_caught(Variant::VotesIgnored, multi());
 }
 
 #[test]
 fn quorums_that_do_not_meet_are_caught() {
-    is_caught(Variant::QuorumsApart, single());
     is_caught(Variant::QuorumsApart, multi());
 }
 
 #[test]
 fn ballots_that_are_not_unique_are_caught() {
-    is_caught(Variant::SameBallot, single());
     is_caught(Variant::SameBallot, multi());
 }

@@ -1,19 +1,21 @@
-//! Thousands of random runs: Raft holds whatever happens.
+//! Raft holds with busy clients, and in settings that the lesson does not name.
 
 use engine::Check;
 use engine::sim::{
     Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, NodeFault, NodeId, World, WorldConfig,
 };
-use kit::session::Params;
 use lesson_raft::ENTRY;
 use lesson_raft::properties::properties;
 use lesson_raft::protocol::{Change, Command, Key, Raft, Variant};
-use testkit::seeds::{all_hold, seeds};
+use testkit::seeds::runs;
+use testkit::suites::correct::holds_in;
 
 const LINK: LinkSettings =
     LinkSettings::with_latency(Latency::Uniform(Micros::from_ms(5), Micros::from_ms(15)));
 /// How many seeds the correct protocol must hold for.
-const SEEDS: u64 = 2_000;
+const SEEDS: u64 = 250;
+/// A broken variant must be caught within so many runs.
+const RUNS_MAX: u64 = 2_000;
 /// Enough that a mean over them is within a few per cent.
 const ELECTIONS: u64 = 2_000;
 
@@ -51,9 +53,9 @@ fn check(raft: &Raft) -> Check<Raft> {
     check
 }
 
-fn holds(servers: u16, pre_vote: bool, runs: u64) {
+fn holds(servers: u16, pre_vote: bool, full: u64) {
     check(&raft(servers, Variant::None, pre_vote))
-        .fuzz(0..seeds(runs))
+        .fuzz(0..runs(full))
         .assert_holds();
 }
 
@@ -74,7 +76,7 @@ fn raft_holds_with_check_quorum() {
             check_quorum: true,
             ..raft(5, Variant::None, pre_vote)
         };
-        check(&raft).fuzz(0..seeds(SEEDS / 2)).assert_holds();
+        check(&raft).fuzz(0..runs(SEEDS / 2)).assert_holds();
     }
 }
 
@@ -86,41 +88,33 @@ fn raft_holds_while_members_change_and_logs_are_compacted() {
         snapshot_after: 4,
         ..raft(5, Variant::None, false)
     };
-    check(&raft).fuzz(0..seeds(SEEDS / 2)).assert_holds();
+    check(&raft).fuzz(0..runs(SEEDS / 2)).assert_holds();
 }
 
 #[test]
 fn raft_holds_with_fewer_and_with_more_servers() {
-    holds(3, false, 200);
-    holds(7, true, 100);
-    holds(9, false, 100);
+    holds(3, false, 50);
+    holds(7, true, 25);
+    holds(9, false, 25);
 }
 
 /// Within the lesson, whose random faults keep clocks within the bound that a lease needs.
 #[test]
 fn raft_holds_however_it_answers_reads() {
-    let entry = &ENTRY;
-    let defaults = Params::defaults(entry.params);
     for settings in [
         [("reads", 1), ("pre_vote", 0), ("no_op", 0)],
         [("reads", 2), ("pre_vote", 0), ("no_op", 0)],
         [("reads", 2), ("pre_vote", 1), ("no_op", 0)],
         [("reads", 0), ("pre_vote", 0), ("no_op", 1)],
     ] {
-        let params = defaults.with_each(entry.params, &settings);
-        let params = params.expect("these parameters are allowed");
-        all_hold(&format!("{settings:?}"), 500, |seed| {
-            let outcome = (entry.fuzz)(&params, seed).expect("these parameters are allowed");
-            assert_eq!(outcome.violation, None, "{settings:?}, seed {seed}");
-            outcome.steps
-        });
+        holds_in(&ENTRY, &settings, 100);
     }
 }
 
 /// The check above can fail. Every other variant is caught by the tests that all lessons pass.
 #[test]
 fn votes_for_old_logs_are_caught() {
-    let report = check(&raft(5, Variant::UpToDateSkipped, false)).fuzz(0..SEEDS);
+    let report = check(&raft(5, Variant::UpToDateSkipped, false)).fuzz(0..RUNS_MAX);
     assert_eq!(report.assert_fails().property, "leader-completeness");
 }
 

@@ -1,13 +1,12 @@
-//! Thousands of random runs: retries hold what they promise whatever happens, and each broken
-//! variant is caught.
+//! Retries hold what they promise in settings that the lesson does not name, and a storm without a budget is caught.
 
 use engine::Check;
 use engine::sim::Micros;
 use lesson_retry::properties::properties;
-use lesson_retry::protocol::{BudgetRule, Request, Retry, RetryAfterForm, Variant};
-use testkit::seeds::seeds;
+use lesson_retry::protocol::{BudgetRule, Request, Retry, RetryAfterForm};
+use testkit::seeds::runs;
 
-/// A broken variant must be caught within so many runs.
+/// A storm must be caught within so many runs.
 const RUNS_MAX: u64 = 500;
 
 /// Twenty clients take a while to work off a long queue, at a fifth of what the service can do.
@@ -25,8 +24,8 @@ fn check(retry: &Retry) -> Check<Retry> {
     retry.client_ids().fold(check, ask)
 }
 
-fn holds(retry: &Retry, runs: u64) {
-    check(retry).fuzz(0..seeds(runs)).assert_holds();
+fn holds(retry: &Retry, full: u64) {
+    check(retry).fuzz(0..runs(full)).assert_holds();
 }
 
 /// A few clients that ask now and then.
@@ -51,20 +50,9 @@ fn many() -> Retry {
     }
 }
 
-/// Twenty clients that ask at the same moments.
-fn in_step() -> Retry {
-    Retry {
-        client_period: Micros::from_s(2),
-        in_step: true,
-        service_time: Micros::from_ms(10),
-        breaker: None,
-        ..Retry::new(20)
-    }
-}
-
 #[test]
 fn a_few_clients_hold() {
-    holds(&few(), 2_000);
+    holds(&few(), 250);
 }
 
 #[test]
@@ -80,56 +68,22 @@ fn hedges_percentages_and_dates_hold() {
         queue_max: 2,
         ..few()
     };
-    holds(&retry, 500);
+    holds(&retry, 100);
     let tokens = Retry {
         budget: Retry::new(1).budget,
         retry_after: RetryAfterForm::Seconds(1),
         ..retry
     };
-    holds(&tokens, 500);
+    holds(&tokens, 100);
 }
 
-#[test]
-fn many_clients_hold() {
-    holds(&many(), 100);
-    holds(&in_step(), 300);
-}
-
-fn is_caught(variant: Variant, retry: Retry, expect: &str) {
-    let variants = variant.into();
-    let report = check(&Retry { variants, ..retry })
-        .shrink_max(20)
-        .fuzz(0..RUNS_MAX);
-    assert_eq!(report.assert_fails().property, expect, "{report}");
-}
-
-#[test]
-fn a_missing_key_is_caught() {
-    is_caught(Variant::NoKey, few(), "charged-once");
-}
-
-#[test]
-fn missing_jitter_is_caught() {
-    is_caught(Variant::NoJitter, in_step(), "spread");
-}
-
-/// The load says it first; that the system does not recover is shown below.
-#[test]
-fn a_missing_budget_is_caught() {
-    is_caught(Variant::NoBudget, many(), "load-bounded");
-}
-
-/// The same storm, with a budget that was configured away: then only its recovery is promised.
+/// With a budget that was configured away, only the recovery is promised.
 #[test]
 fn a_storm_that_outlives_its_cause_is_caught() {
     let unbound = Retry {
         budget: BudgetRule::None,
         ..many()
     };
-    is_caught(Variant::None, unbound, "recovers");
-}
-
-#[test]
-fn a_breaker_that_never_half_opens_is_caught() {
-    is_caught(Variant::NeverHalfOpens, few(), "recovers");
+    let report = check(&unbound).shrink_max(20).fuzz(0..RUNS_MAX);
+    assert_eq!(report.assert_fails().property, "recovers", "{report}");
 }

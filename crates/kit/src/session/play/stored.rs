@@ -9,7 +9,7 @@ use crate::session::run::typed::Run;
 use crate::session::search::start::quiet_for;
 use crate::session::words::{NamesOf, parse, play};
 use engine::checks::{Kind, Verdict, Watch};
-use engine::sim::{Protocol, World};
+use engine::sim::{Input, Latency, LinkChange, LinkTo, Protocol, World};
 use std::borrow::Cow;
 
 /// The seed of stored runs, unless they need another.
@@ -93,11 +93,14 @@ impl<P: Protocol> StoredRun<P> {
         run.link().expect("a stored run fits into a link")
     }
 
-    /// Whether the control run shows the same behaviour, in which case the stored run proves nothing. For a broken
-    /// variant, the control run has the same acts and the correct protocol; for any other run, it has no acts.
+    /// Whether a control run shows the same behaviour, in which case the stored run proves nothing. For a broken
+    /// variant, the control has the same acts and the correct protocol. For any other run, it has no acts. A refutation
+    /// that has faults has a second control: its own script without them.
     pub fn shown_by_control<L: Taught<P = P>>(&self) -> bool {
         if !self.name.starts_with("variant.") {
-            return self.shown_by::<L>("3s end");
+            let is_refutation = self.name.starts_with("mistake.");
+            return self.shown_by::<L>("3s end")
+                || is_refutation && self.shown_without_faults::<L>();
         }
         let is_other = |pair: &&(&'static str, i64)| pair.0 != "variant";
         let params: Vec<_> = self.params.iter().filter(is_other).copied().collect();
@@ -112,7 +115,16 @@ impl<P: Protocol> StoredRun<P> {
 
     /// Whether `script`, played in place of the run's own, demonstrates the intended behaviour.
     pub fn shown_by<L: Taught<P = P>>(&self, script: &str) -> bool {
-        let run = self.played::<L>(script);
+        self.shown_in::<L>(&self.played::<L>(script))
+    }
+
+    /// False for a script that has no faults to leave out.
+    fn shown_without_faults<L: Taught<P = P>>(&self) -> bool {
+        let control = without_faults(&self.played::<L>(self.script), self.played::<L>(""));
+        control.is_some_and(|run| self.shown_in::<L>(&run))
+    }
+
+    fn shown_in<L: Taught<P = P>>(&self, run: &AnyRun) -> bool {
         let script = run.script();
         let mut world = World::new(
             L::protocol(run.params()),
@@ -146,6 +158,25 @@ fn played(run: AnyRun, script: &str) -> AnyRun {
     play(&mut run, &script).expect("a stored script can be played");
     run.set_questions(true);
     run
+}
+
+/// Plays on a fresh run what was done to `whole`, but for its faults; `None` when it has none.
+fn without_faults(whole: &AnyRun, mut fresh: AnyRun) -> Option<AnyRun> {
+    let is_fault = |input: &Input| match input {
+        // One latency for all links only sets the pace, so that a script can name its times.
+        Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(_))) => false,
+        input => input.is_fault(),
+    };
+    let acts = whole.script().0;
+    acts.iter().find(|act| is_fault(&act.input))?;
+    fresh.set_questions(false);
+    for act in acts.into_iter().filter(|act| !is_fault(&act.input)) {
+        fresh.advance(act.at, u32::MAX);
+        // The cure of a fault that is left out may be refused.
+        let _ = fresh.inject(act.input);
+    }
+    fresh.advance(whole.status().now, u32::MAX);
+    Some(fresh)
 }
 
 /// A script without its numbers of steps. The correct protocol takes other steps: only the times are the same.

@@ -31,7 +31,7 @@ fn acts() -> impl Strategy<Value = Vec<(Micros, Micros, Draw)>> {
 /// Tries a few cases of a strategy, and panics with the smallest that fails.
 fn for_all<S: Strategy>(strategy: S, test: impl Fn(S::Value) -> Result<(), TestCaseError>) {
     let config = ProptestConfig {
-        cases: 5,
+        cases: crate::seeds::seeds(5).try_into().expect("five"),
         failure_persistence: None,
         ..ProptestConfig::default()
     };
@@ -149,6 +149,7 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
     for_all(
         (any::<u64>(), acts(), any::<Index>(), any::<Draw>()),
         |(seed, acts, place, other)| {
+            let mut has_branched = false;
             for params in entry.algorithms() {
                 let Straight { mut session, looks } = straight(entry, &params, seed, &acts);
                 session.seek_time(looks[place.index(looks.len())].now());
@@ -158,6 +159,7 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
                     continue;
                 }
                 session.inject(input).expect("it was checked");
+                has_branched = true;
                 pass(&mut *session, Micros::from_ms(200));
                 let branch = Seen::of(&*session);
                 let mut again = redone(entry, &params, seed, &session.script());
@@ -179,6 +181,8 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
                     entry,
                 )?;
             }
+            // A case without a branch does not count, and another is drawn.
+            prop_assume!(has_branched);
             Ok(())
         },
     );

@@ -1,0 +1,19 @@
+//! What a lesson may do without. A shared test that meets no case proves nothing, so the lesson must say why.
+
+/// Something that shared tests check, and that a lesson declares in [`crate::lesson_tests!`] if it has none.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Lack {
+    /// Rules that a learner builds.
+    Rules,
+    /// Experiments.
+    Experiments,
+    /// Formulas that the points of an experiment must lie on.
+    Curves,
+    /// Zones, and with them the pins of cards and a replay without the mechanism.
+    Zones,
+    /// Terms of the glossary that name something on the stage.
+    StageTerms,
+    /// Tasks that are set in a broken variant.
+    VariantTasks,
+}
