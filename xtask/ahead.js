@@ -12,6 +12,8 @@ globalThis.ahead = (() => {
   const ofLesson = page === "lesson" && lesson && files[`/${lesson}`];
   const wanted = { ...files.all, ...(page ? ofLesson : files["/"]) };
   if (ofLesson && kept("netsplit.inside") === "open") Object.assign(wanted, files.panels);
+  // A lesson that does not open by playing itself waits for this chunk.
+  if (ofLesson && (location.hash.includes("?") || kept("netsplit.open") === "start")) Object.assign(wanted, files.actions);
   if (ofLesson && location.hash) {
     const lang = /[?&]lang=(en|zh)/.exec(location.hash)?.[1] ?? kept("netsplit.lang")
       ?? navigator.languages.find((tag) => /^(en|zh)/i.test(tag)) ?? "en";

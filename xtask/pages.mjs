@@ -102,6 +102,8 @@ function inOrder(tall) {
   }
   // The site's policy refuses style attributes. Only the timeline and bars need theirs, and the app soon draws them.
   for (const mark of body.querySelectorAll('.timeline__track > *, .lanes > *')) mark.remove();
+  // What a closed dropdown holds comes with a later chunk, and may or may not be there yet.
+  for (const panel of body.querySelectorAll('.dropdown__panel')) panel.replaceChildren();
   for (const styled of body.querySelectorAll('[style]')) styled.removeAttribute('style');
   return body.innerHTML;
 }

@@ -33,5 +33,6 @@ if (globalThis.document && !globalThis.isLeaving && !globalThis.isUnfit) {
   await __wbg_init({ module_or_path: started.netsplit_web });
   // Sandboxed frames and some private windows allow no service worker, and the page works without.
   // A package lies among an LMS's files, and has none.
-  if (!document.documentElement.dataset.package) keepOpened().catch(() => {});
+  // A reader who saves data gets one only by asking for offline use.
+  if (!document.documentElement.dataset.package && !navigator.connection?.saveData) keepOpened().catch(() => {});
 }

@@ -6,6 +6,7 @@
 //!
 //! This module is public for the tests in the browser, and is not part of the API.
 
+mod actions;
 mod diagrams;
 mod history;
 mod home;
@@ -15,6 +16,7 @@ mod page;
 mod storage;
 pub(crate) mod values;
 
+pub use actions::ActionStrings;
 pub use diagrams::DiagramStrings;
 pub use history::HistoryStrings;
 pub use home::HomeStrings;
@@ -58,7 +60,7 @@ use tables;
 
 #[cfg(test)]
 mod tests {
-    use super::{diagrams, history, home, lab, more, page, storage};
+    use super::{actions, diagrams, history, home, lab, more, page, storage};
 
     #[test]
     fn both_languages_have_words_and_the_same_places() {
@@ -71,7 +73,10 @@ mod tests {
             found
         };
         let all = page::TABLE.iter().chain(home::TABLE).chain(more::TABLE);
-        let all = all.chain(history::TABLE).chain(storage::TABLE);
+        let all = all
+            .chain(history::TABLE)
+            .chain(storage::TABLE)
+            .chain(actions::TABLE);
         for (name, en, zh) in all.chain(lab::TABLE).chain(diagrams::TABLE) {
             assert!(!en.is_empty() && !zh.is_empty(), "{name} is empty");
             assert_eq!(places(en), places(zh), "{name} has other places in Chinese");

@@ -36,13 +36,13 @@ pub const fn event_kind(strings: &MoreStrings, kind: EventKind) -> &'static str 
 
 /// The kind of a mark on the timeline.
 #[cfg(target_arch = "wasm32")]
-pub const fn mark_kind(strings: &Strings, kind: MarkKind) -> &'static str {
+pub fn mark_kind(strings: &Strings, kind: MarkKind) -> &'static str {
     match kind {
-        MarkKind::Fault => strings.mark_fault,
-        MarkKind::Role => strings.mark_role,
-        MarkKind::Commit => strings.mark_commit,
-        MarkKind::Client => strings.mark_client,
-        MarkKind::Violation => strings.mark_violation,
+        MarkKind::Fault => strings.actions().mark_fault,
+        MarkKind::Role => strings.actions().mark_role,
+        MarkKind::Commit => strings.actions().mark_commit,
+        MarkKind::Client => strings.actions().mark_client,
+        MarkKind::Violation => strings.actions().mark_violation,
     }
 }
 
@@ -57,25 +57,25 @@ pub const fn property_kind(strings: &MoreStrings, kind: Kind) -> (&'static str, 
 
 /// Why an act was refused, and what to do about it.
 #[cfg(target_arch = "wasm32")]
-pub const fn input_error(strings: &Strings, error: InputError) -> &'static str {
+pub fn input_error(strings: &Strings, error: InputError) -> &'static str {
     match error {
-        InputError::NoSuchNode => strings.error_no_node,
-        InputError::NoSuchMessage => strings.error_no_message,
-        InputError::NoSuchTimer => strings.error_no_timer,
-        InputError::SameNode => strings.error_same_node,
-        InputError::AlreadyDown => strings.error_already_down,
-        InputError::NodeDown => strings.error_node_down,
-        InputError::NotDown => strings.error_not_down,
-        InputError::AlreadyPaused => strings.error_already_paused,
-        InputError::NodePaused => strings.error_node_paused,
-        InputError::NotPaused => strings.error_not_paused,
-        InputError::AlreadyHeld => strings.error_already_held,
-        InputError::NotHeld => strings.error_not_held,
-        InputError::NobodyPlaysRole => strings.error_nobody,
-        InputError::BadRequest => strings.error_bad_request,
-        InputError::NoDisk => strings.error_no_disk,
-        InputError::OutOfRange => strings.error_out_of_range,
-        InputError::TooMany => strings.error_too_many,
+        InputError::NoSuchNode => strings.actions().error_no_node,
+        InputError::NoSuchMessage => strings.actions().error_no_message,
+        InputError::NoSuchTimer => strings.actions().error_no_timer,
+        InputError::SameNode => strings.actions().error_same_node,
+        InputError::AlreadyDown => strings.actions().error_already_down,
+        InputError::NodeDown => strings.actions().error_node_down,
+        InputError::NotDown => strings.actions().error_not_down,
+        InputError::AlreadyPaused => strings.actions().error_already_paused,
+        InputError::NodePaused => strings.actions().error_node_paused,
+        InputError::NotPaused => strings.actions().error_not_paused,
+        InputError::AlreadyHeld => strings.actions().error_already_held,
+        InputError::NotHeld => strings.actions().error_not_held,
+        InputError::NobodyPlaysRole => strings.actions().error_nobody,
+        InputError::BadRequest => strings.actions().error_bad_request,
+        InputError::NoDisk => strings.actions().error_no_disk,
+        InputError::OutOfRange => strings.actions().error_out_of_range,
+        InputError::TooMany => strings.actions().error_too_many,
         InputError::AtLimit => strings.at_limit,
     }
 }
@@ -84,13 +84,13 @@ pub const fn input_error(strings: &Strings, error: InputError) -> &'static str {
 #[cfg(target_arch = "wasm32")]
 pub fn link_error(strings: &Strings, error: &LinkError) -> String {
     match error {
-        LinkError::TooLong => strings.link_too_long.to_owned(),
-        LinkError::Damaged => strings.link_damaged.to_owned(),
+        LinkError::TooLong => strings.actions().link_too_long.to_owned(),
+        LinkError::Damaged => strings.actions().link_damaged.to_owned(),
         LinkError::OtherVersion(version) => fill(
-            strings.link_other_version,
+            strings.actions().link_other_version,
             &[&version.to_string(), &ENGINE_VERSION.to_string()],
         ),
-        LinkError::OtherLesson(id) => fill(strings.link_other_lesson, &[id]),
-        LinkError::Refused => strings.link_refused.to_owned(),
+        LinkError::OtherLesson(id) => fill(strings.actions().link_other_lesson, &[id]),
+        LinkError::Refused => strings.actions().link_refused.to_owned(),
     }
 }

@@ -2,15 +2,15 @@
 
 use super::chunks::{self, Chunk, use_chunks};
 use super::deferred::Deferred;
+use super::lesson_page::{LessonPage, autoplays};
 use super::map::page_name;
 use super::moment;
 use super::pages::PageLoader;
 use super::place;
 use super::route::{LessonRoute, Page, Route, only_lang};
 use super::seat;
-use super::settings::{Prefs, Settings};
+use super::settings::{Prefs, Settings, use_prefs};
 use super::shell::Shell;
-use super::stored::RunPage;
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::strings::Strings;
@@ -89,15 +89,21 @@ fn OneLesson(props: &OneLessonProps) -> Html {
         .map(Chunk::Lesson)
         .into_iter()
         .collect();
-    if route.brings_run() || moment::is_kept() {
-        needed.push(Chunk::Links);
-    }
+    let reads_link = route.brings_run() || moment::is_kept();
+    needed.extend(reads_link.then_some(Chunk::Links));
+    // Decided once: the reader's first action makes a moment to keep.
+    let from_start = use_prefs().settings.from_start;
+    let plays =
+        *use_state(|| !reads_link && route.id != workshop::ID && autoplays(&route, from_start));
+    needed.extend((!plays).then_some(Chunk::Actions));
     if let Some(coming) = use_chunks(&needed) {
         return html! { <Shell class="page" title="">{ coming }</Shell> };
     }
-    match chunks::workshop().filter(|_| route.id == workshop::ID) {
-        Some(workshop) => (workshop.page)(route),
-        None => html! { <RunPage {route} /> },
+    let workshop = chunks::workshop().filter(|_| route.id == workshop::ID);
+    match (workshop, chunks::actions().filter(|_| !plays)) {
+        (Some(workshop), _) => (workshop.page)(route),
+        (None, Some(actions)) => (actions.run_page)(route),
+        (None, None) => html! { <LessonPage {route} /> },
     }
 }
 

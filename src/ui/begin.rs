@@ -7,6 +7,7 @@ use super::app::App;
 use super::chunks::{self, Chunk, fetch_all};
 use super::deferred::{self, next_task};
 use super::home::FIRST;
+use super::lesson_page::autoplays;
 use super::moment;
 use super::place;
 use super::route::Route;
@@ -63,10 +64,15 @@ async fn ready() -> Option<&'static str> {
             needed.extend(route.embed.then_some(Chunk::Tools));
             let reads_link = route.brings_run() || moment::is_kept();
             needed.extend(reads_link.then_some(Chunk::Links));
-            fetch_all(&needed).await.ok()?;
             let settings = Settings::load();
+            let lives = !reads_link && autoplays(&route, settings.from_start);
+            match lives {
+                // The network is idle while the page is built.
+                true => Chunk::Actions.ahead(),
+                false => needed.push(Chunk::Actions),
+            }
+            fetch_all(&needed).await.ok()?;
             texts::fetch(id, route.lang.unwrap_or(settings.lang), false).await;
-            let lives = !reads_link && !route.embed && route.task.is_none() && !settings.from_start;
             lives.then_some(id)
         }
         Route::Page(..) | Route::NotFound => None,

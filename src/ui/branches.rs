@@ -50,8 +50,8 @@ pub fn BranchName(props: &NameProps) -> Html {
         return html! {
             <form class="branch__name" onsubmit={done}>
                 <input ref={field} type="text" maxlength="40" value={name}
-                    aria-label={strings.branch_rename} />
-                <button type="submit" class="btn btn--quiet btn--icon" aria-label={strings.apply}>
+                    aria-label={strings.actions().branch_rename} />
+                <button type="submit" class="btn btn--quiet btn--icon" aria-label={strings.actions().apply}>
                     { icon(Sign::Holds) }
                 </button>
             </form>
@@ -66,7 +66,7 @@ pub fn BranchName(props: &NameProps) -> Html {
             </button>
             if props.branch.current {
                 <button type="button" class="btn btn--quiet btn--icon" onclick={edit}
-                    aria-label={strings.branch_rename} title={strings.branch_rename}>{ "✎" }</button>
+                    aria-label={strings.actions().branch_rename} title={strings.actions().branch_rename}>{ "✎" }</button>
             }
         </div>
     }
@@ -77,14 +77,17 @@ pub fn branch_name(strings: &Strings, branch: Option<&BranchInfo>) -> String {
     match branch {
         None => String::new(),
         Some(branch) if branch.name != (branch.id + 1).to_string() => branch.name.clone(),
-        Some(branch) if branch.id == 0 => strings.branch_main.to_owned(),
-        Some(branch) => fill(strings.branch, &[&branch.name]),
+        Some(branch) if branch.id == 0 => strings.actions().branch_main.to_owned(),
+        Some(branch) => fill(strings.actions().branch, &[&branch.name]),
     }
 }
 
 /// Where a branch begins, in words.
 fn origin(strings: &Strings, branch: &BranchInfo) -> Option<String> {
     let (parent, step, _) = branch.parent?;
-    let name = fill(strings.branch, &[&parent.to_string()]);
-    Some(fill(strings.branch_from, &[&name, &step.to_string()]))
+    let name = fill(strings.actions().branch, &[&parent.to_string()]);
+    Some(fill(
+        strings.actions().branch_from,
+        &[&name, &step.to_string()],
+    ))
 }

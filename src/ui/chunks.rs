@@ -7,6 +7,7 @@
 use super::class::{CLASS, ClassParts};
 use super::home::{HOME, Home};
 use super::lab::{LabParts, PARTS};
+use super::lesson_page::actions::{ACTIONS, Actions};
 use super::lesson_page::inside::{INSIDE, Inside};
 use super::lesson_page::{TOOLS, Tools};
 use super::pages::{PAGES, Pages};
@@ -19,7 +20,7 @@ use crate::chunk::Missing;
 use crate::lessons::{self, Entry, Opening};
 use crate::session::{fetch_links, has_links};
 use crate::strings::Strings;
-use js_sys::{Array, Promise};
+use js_sys::{Array, Promise, Reflect};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
@@ -36,13 +37,15 @@ pub enum Chunk {
     Lab,
     /// The pages beside the lessons.
     Pages,
+    /// What answers the reader in a lesson.
+    Actions,
     /// Menus and dialogs.
     Tools,
     /// The inspector, and the tabs of the story besides the first.
     Panels,
     /// The home page.
     Home,
-    /// The codec for run links. Every chunk except lessons and the home page also loads it.
+    /// The codec for run links. Every chunk except lessons, actions and the home page also loads it.
     Links,
 }
 
@@ -59,6 +62,12 @@ kit::chunk! {
     pages;
     /// The pages beside the lessons.
     fn fetch_pages() -> &'static Pages { &PAGES }
+}
+
+kit::chunk! {
+    actions;
+    /// What answers the reader in a lesson.
+    fn fetch_actions() -> &'static Actions { &ACTIONS }
 }
 
 kit::chunk! {
@@ -98,6 +107,7 @@ struct Here {
     entries: RefCell<Vec<&'static Entry>>,
     lab: Cell<Option<&'static LabParts>>,
     pages: Cell<Option<&'static Pages>>,
+    actions: Cell<Option<&'static Actions>>,
     tools: Cell<Option<&'static Tools>>,
     panels: Cell<Option<&'static Inside>>,
     home: Cell<Option<&'static Home>>,
@@ -119,6 +129,7 @@ impl Here {
             entries: RefCell::new(lessons::all().iter().collect()),
             lab: Cell::new(Some(&PARTS)),
             pages: Cell::new(Some(&PAGES)),
+            actions: Cell::new(Some(&ACTIONS)),
             tools: Cell::new(Some(&TOOLS)),
             panels: Cell::new(Some(&INSIDE)),
             home: Cell::new(Some(&HOME)),
@@ -157,6 +168,19 @@ pub fn lab() -> Option<&'static LabParts> {
 /// The pages other than lessons, if loaded.
 pub fn pages() -> Option<&'static Pages> {
     HERE.with(|here| here.pages.get())
+}
+
+/// What answers the reader in a lesson, if loaded.
+pub(super) fn actions() -> Option<&'static Actions> {
+    HERE.with(|here| here.actions.get())
+}
+
+/// Whether the reader has asked the browser to use little data (Save-Data). Nothing is fetched ahead then.
+pub fn saves_data() -> bool {
+    let member = |of: JsValue, name: &str| Reflect::get(&of, &name.into()).ok();
+    let navigator = member(js_sys::global().into(), "navigator");
+    let connection = navigator.and_then(|navigator| member(navigator, "connection"));
+    connection.and_then(|it| member(it, "saveData")?.as_bool()) == Some(true)
 }
 
 /// The menus and dialogs, if loaded.
@@ -214,6 +238,7 @@ impl Chunk {
             Self::Whole(id) => entry(id).is_some(),
             Self::Lab => lab().is_some(),
             Self::Pages => pages().is_some(),
+            Self::Actions => actions().is_some(),
             Self::Tools => tools().is_some(),
             Self::Panels => panels().is_some(),
             Self::Home => home().is_some(),
@@ -226,7 +251,7 @@ impl Chunk {
         if self.is_here() {
             return Ok(());
         }
-        if !matches!(self, Self::Lesson(_) | Self::Home) {
+        if !matches!(self, Self::Lesson(_) | Self::Home | Self::Actions) {
             fetch_links().await?;
         }
         match self {
@@ -261,6 +286,10 @@ impl Chunk {
                 wear(come.style);
                 HERE.with(|here| here.pages.set(Some(come)));
             }
+            Self::Actions => {
+                let come = fetch_actions().await?;
+                HERE.with(|here| here.actions.set(Some(come)));
+            }
             Self::Tools => {
                 let come = fetch_tools().await?;
                 wear(come.style);
@@ -281,7 +310,7 @@ impl Chunk {
 
     /// Fetches it because it may be needed soon. Whether it came shows when it is needed.
     pub fn ahead(self) {
-        if !self.is_here() {
+        if !self.is_here() && !saves_data() {
             spawn_local(async move {
                 let _ = self.fetch().await;
             });

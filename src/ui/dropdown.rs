@@ -1,5 +1,6 @@
 //! A button that shows and hides a panel of further controls.
 
+use super::chunks::Chunk;
 use super::stage::focus;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -82,7 +83,8 @@ pub fn Dropdown(props: &Props) -> Html {
                 aria-label={props.label.clone()} title={props.label.clone()}
                 onclick={move |_: MouseEvent| open.set(!is_open)}>{ props.face.clone() }</button>
             <div class="dropdown__panel" hidden={!is_open} onclick={move |event| _ = on_click.emit(event)}>
-                { props.children.clone() }
+                // Until that chunk is there, the children would fetch it.
+                if is_open || Chunk::Actions.is_here() { { props.children.clone() } }
             </div>
         </div>
     }

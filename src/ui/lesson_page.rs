@@ -1,5 +1,6 @@
 //! The lesson page: owns the run, passes plain data to the panels and handles their requests.
 
+pub(super) mod actions;
 mod acts;
 mod contrast;
 mod controls;
@@ -20,11 +21,12 @@ mod shown;
 mod view;
 
 use super::act::{Act, Thing};
+use super::chunks;
 use super::course::Part;
 use super::keys;
 use super::menus::Tool;
 use super::moment::Keeper;
-use super::notices::{Notice, Tone};
+use super::notices::Notice;
 use super::panels::inspector::Queries;
 use super::panels::prose::Prose;
 use super::panels::story_column::STORY_TAB;
@@ -42,7 +44,7 @@ use contrast::Contrast;
 use deadline::Deadline;
 use given::Given;
 use opening::Opened;
-pub use opening::{bring, cell, come_to};
+pub use opening::{autoplays, bring, cell, come_to};
 pub use overlay::{TOOLS, Tools};
 use playback::Playback;
 use shown::Shown;
@@ -121,6 +123,8 @@ pub enum Msg {
     Prefs(Prefs),
     /// A chunk of the page came.
     Here,
+    /// The actions that wait for a chunk are to be dropped.
+    GiveUp,
     /// The prose is to be fetched again.
     FetchProse,
     /// The prose outside of the story could not be had.
@@ -191,6 +195,8 @@ pub struct LessonPage {
     _prefs_handle: Option<ContextHandle<Prefs>>,
     keys: Option<keys::Listener>,
     links: Links,
+    /// What the reader did before the chunk `actions` came.
+    waiting: Vec<Msg>,
 }
 
 /// Where the run comes from, and whose it is.
@@ -357,14 +363,7 @@ impl Component for LessonPage {
             source: Source {
                 entry,
                 own,
-                acted: run.as_ref().is_some_and(opening::is_set_up),
-                given: Given::of(
-                    run.as_ref().filter(|_| route.brings_run()),
-                    route.show.is_some(),
-                ),
                 failed,
-                said: sharing::said(route),
-                stored: route.show.clone().map(AttrValue::from),
                 ..Source::default()
             },
             playback: Playback::new(ctx, speed_milli),
@@ -399,6 +398,7 @@ impl Component for LessonPage {
             prefs,
             _prefs_handle: handle,
             keys: None,
+            waiting: Vec::new(),
         };
         page.start(ctx);
         page
@@ -419,11 +419,8 @@ impl Component for LessonPage {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(come) = self.attention.come.take() {
-            opening::come_to(come);
-        }
-        if let Some(focus) = self.attention.focus.take() {
-            opening::focus_on(focus);
+        if let Some(actions) = chunks::actions() {
+            (actions.move_attention)(self);
         }
     }
 
@@ -437,11 +434,16 @@ impl LessonPage {
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Frame(frame_ms) => return self.frame(ctx, frame_ms),
-            Msg::Act(act) => self.act(ctx, act),
-            Msg::Open(open) => self.open(open),
-            Msg::Ask(ask) => self.ask(ctx, ask),
-            Msg::Request(input) => self.request_and_play(ctx, input),
-            Msg::Drawn(links) => self.cut_links(ctx, links),
+            Msg::Act(_)
+            | Msg::Open(_)
+            | Msg::Ask(_)
+            | Msg::Request(_)
+            | Msg::Drawn(_)
+            | Msg::NoMoreWords => {
+                self.waiting.push(msg);
+                self.answer_waiting(ctx);
+            }
+            Msg::GiveUp => self.waiting.clear(),
             Msg::Hover(is_on) => {
                 self.hover.is_on_stage = is_on;
                 return false;
@@ -458,20 +460,19 @@ impl LessonPage {
                     self.fetch_more_words(ctx);
                 }
             }
-            Msg::Here => self.catch_up(),
+            Msg::Here => {
+                match chunks::actions() {
+                    Some(actions) => (actions.catch_up)(self),
+                    None => self.refresh(),
+                }
+                self.answer_waiting(ctx);
+            }
             Msg::FetchProse => self.fetch_words(ctx),
             Msg::Prose(lang, prose) if lang == self.lang() => {
                 self.reading.words = prose.map_or(Words::Missing, Words::Here);
                 if self.reading.more_words {
                     self.fetch_more_words(ctx);
                 }
-            }
-            Msg::NoMoreWords => {
-                self.reading.more_words = false;
-                self.notify(
-                    Tone::Bad,
-                    self.prefs.strings().more_words_missing.to_owned(),
-                );
             }
             Msg::Prose(..) => return false,
             Msg::Word(word) if word == self.hover.word => return false,
@@ -485,14 +486,11 @@ impl LessonPage {
 
     /// Initialises the page.
     fn start(&mut self, ctx: &Context<Self>) {
-        if let Some(run) = self.run.as_ref().filter(|_| !self.source.own) {
-            let (run, route) = (run.borrow(), &ctx.props().route);
-            let status = run.status();
-            self.source.brought_at = route.run.as_ref().map(|_| (status.step, status.now));
-            self.source.deadline = Deadline::of(route, run.as_ref());
+        match chunks::actions() {
+            Some(actions) => (actions.note_source)(self, &ctx.props().route),
+            None => Self::expect_actions(ctx),
         }
         self.listen(ctx);
-        self.keep_moments();
         // A run that plays needs no digest, which spares the first visit its cost.
         if self.story_state.mode == Mode::Alive && !self.playback.still {
             self.play();

@@ -119,7 +119,11 @@ pub(super) fn number(id: &str) -> String {
 
 /// Fetches a lesson when the reader points at the way to it.
 pub(super) fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
-    Callback::from(move |_| Chunk::Lesson(id).ahead())
+    Callback::from(move |_| {
+        [Chunk::Lesson(id), Chunk::Actions]
+            .into_iter()
+            .for_each(Chunk::ahead)
+    })
 }
 
 /// A stage with its lessons; a stage without any is not shown.

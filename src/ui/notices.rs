@@ -57,7 +57,7 @@ pub fn notices(strings: &Strings, notices: &[Notice], on_dismiss: &Callback<u32>
         }
     });
     html! {
-        <div class="news" role="status" aria-label={strings.notices}>
+        <div class="news" role="status" aria-label={strings.actions().notices}>
             <ul class="notices">{ for notices }</ul>
         </div>
     }

@@ -1,6 +1,8 @@
 //! Caching the whole site for offline use. The service worker (`static/offline.js`) does the work and reports its
 //! progress.
 
+use super::chunks::saves_data;
+use super::place;
 use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::strings::StorageStrings;
@@ -100,7 +102,12 @@ async fn begin(is_wanted: bool, kept: UseStateSetter<Kept>) -> Option<Talk> {
     let there = Reflect::get(&navigator, &"serviceWorker".into()).ok()?;
     there.is_object().then_some(())?;
     let workers = navigator.service_worker();
-    let registered = JsFuture::from(workers.get_registration()).await.ok()?;
+    // The page starts no service worker for a reader who saves data.
+    let registration = match place::root().filter(|_| is_wanted && saves_data()) {
+        Some(root) => workers.register(&(root + "offline.js")),
+        None => workers.get_registration(),
+    };
+    let registered = JsFuture::from(registration).await.ok()?;
     registered.is_object().then_some(())?;
     let ready = JsFuture::from(workers.ready().ok()?).await.ok()?;
     let worker = ready

@@ -67,7 +67,10 @@ pub fn caption(run: &dyn Session, lang: Lang) -> String {
     let now = run.status().now.to_string();
     let mut said = vec![strings.site_name.to_owned(), title.to_owned(), seed, now];
     if let Some(variant) = run.params().broken_variant(run.param_specs()) {
-        said.push(fill(strings.variant_is_broken, &[variant.label.get(lang)]));
+        said.push(fill(
+            strings.actions().variant_is_broken,
+            &[variant.label.get(lang)],
+        ));
     }
     said.join(DOT)
 }

@@ -83,18 +83,18 @@ pub fn RunPage(props: &Props) -> Html {
         Progress::Replaying(percent) => {
             return html! {
                 <main class="boot">
-                    <p role="status">{ strings.replaying }</p>
-                    <progress max="100" value={percent.to_string()} aria-label={strings.replaying} />
-                    <p>{ button(strings.replay_stop, || Progress::Stopped) }</p>
+                    <p role="status">{ strings.actions().replaying }</p>
+                    <progress max="100" value={percent.to_string()} aria-label={strings.actions().replaying} />
+                    <p>{ button(strings.actions().replay_stop, || Progress::Stopped) }</p>
                 </main>
             };
         }
-        Progress::Stopped => (strings.replay_stopped, again()),
-        Progress::Missing => (strings.run_missing, again()),
+        Progress::Stopped => (strings.actions().replay_stopped, again()),
+        Progress::Missing => (strings.actions().run_missing, again()),
         Progress::Unknown => {
             let start = LessonRoute::start(&route.id).hash();
-            let way = html! { <a class="btn btn--primary" href={start}>{ strings.open_start }</a> };
-            (strings.link_refused, way)
+            let way = html! { <a class="btn btn--primary" href={start}>{ strings.actions().open_start }</a> };
+            (strings.actions().link_refused, way)
         }
     };
     html! {

@@ -6,6 +6,7 @@ pub use lanes::LanesQuery;
 
 use super::act::Act;
 use super::branches::BranchName;
+use super::chunks;
 use super::icons::{Sign, icon};
 use super::settings::use_prefs;
 use crate::i18n::fill;
@@ -16,6 +17,7 @@ use crate::strings::Strings;
 use crate::strings::values::mark_kind;
 use kit::board::within;
 use lanes::LanesView;
+use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -77,6 +79,44 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     *from.borrow_mut() = window.from;
     let rows = props.branches.iter();
     let rows = rows.map(|branch| branch_row(props, branch, window));
+    let zooms = chunks::actions()
+        .filter(|_| props.zooms)
+        .map(|actions| actions.timeline);
+    html! {
+        <section class="timeline" aria-label={strings.timeline}>
+            <ul class="timeline__rows" ~style={format!("--from:{};--span:{}", window.from.0, window.span.0)}>{ for rows }</ul>
+            { zooms.map(|extras| (extras.zoom)(strings, window, &zoom, &from)) }
+            <div class="timeline__ends">
+                <span>{ window.from.to_string() }</span>
+                { zooms.map(|extras| (extras.legend)(strings, &props.marks)) }
+                <span>{ (window.from + window.span).to_string() }</span>
+            </div>
+        </section>
+    }
+}
+
+/// The parts of the timeline that come with the chunk `actions`.
+pub struct Extras {
+    zoom: fn(&Strings, Stretch, &UseStateHandle<u32>, &Start) -> Html,
+    legend: fn(&Strings, &[TimelineMark]) -> Html,
+    branch_name: fn(&BranchInfo, &Callback<Act>) -> Html,
+}
+
+pub(crate) static EXTRAS: Extras = Extras {
+    zoom: zoom_buttons,
+    legend,
+    branch_name: |branch, on_act| html! { <BranchName branch={branch.clone()} {on_act} /> },
+};
+
+/// The time at which the window begins.
+type Start = Rc<RefCell<Micros>>;
+
+fn zoom_buttons(
+    strings: &Strings,
+    window: Stretch,
+    zoom: &UseStateHandle<u32>,
+    from: &Start,
+) -> Html {
     let button = |name: &'static str, sign: Sign, to: Option<u32>| {
         let (zoom, from) = (zoom.setter(), from.clone());
         let press = move |_: MouseEvent| {
@@ -91,22 +131,12 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 aria-disabled={to.is_none().then_some("true")} onclick={press}>{ icon(sign) }</button>
         }
     };
-    let closer = window.can_be_closer().then_some(*zoom + 1);
+    let closer = window.can_be_closer().then_some(**zoom + 1);
     html! {
-        <section class="timeline" aria-label={strings.timeline}>
-            <ul class="timeline__rows" ~style={format!("--from:{};--span:{}", window.from.0, window.span.0)}>{ for rows }</ul>
-            if props.zooms {
-                <div class="timeline__zoom">
-                    { button(strings.zoom_in, Sign::Plus, closer) }
-                    { button(strings.zoom_out, Sign::Minus, zoom.checked_sub(1)) }
-                </div>
-            }
-            <div class="timeline__ends">
-                <span>{ window.from.to_string() }</span>
-                if props.zooms { { legend(strings, &props.marks) } }
-                <span>{ (window.from + window.span).to_string() }</span>
-            </div>
-        </section>
+        <div class="timeline__zoom">
+            { button(strings.actions().zoom_in, Sign::Plus, closer) }
+            { button(strings.actions().zoom_out, Sign::Minus, zoom.checked_sub(1)) }
+        </div>
     }
 }
 
@@ -141,8 +171,8 @@ fn horizon(until: Micros) -> Micros {
 fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Html {
     let from = branch.parent.map_or(Micros::ZERO, |(_, _, at)| at);
     let span = format!("{};--end:{}", style(from), branch.known_until.0);
-    let name = (props.branches.len() > 1)
-        .then(|| html! { <BranchName branch={branch.clone()} on_act={&props.on_act} /> });
+    let actions = chunks::actions().filter(|_| props.branches.len() > 1);
+    let name = actions.map(|actions| (actions.timeline.branch_name)(branch, &props.on_act));
     let switch = {
         let (id, on_act) = (branch.id, props.on_act.clone());
         move |_: MouseEvent| on_act.emit(Act::Branch(id))

@@ -57,7 +57,7 @@ pub fn transport(
     let where_words = if status.step < status.steps_known {
         strings.step_of
     } else {
-        strings.step_at
+        strings.actions().step_at
     };
     let button =
         |sign,
@@ -67,11 +67,11 @@ pub fn transport(
          off: Option<&'static str>,
          class: &'static str| { press(sign, (name, hotkey), (act, off), class, on_act) };
     html! {
-        <div class="transport" role="group" aria-label={strings.transport} onclick={leave_after_pointer}>
+        <div class="transport" role="group" aria-label={strings.actions().transport} onclick={leave_after_pointer}>
             <div class="transport__buttons">
-                { button(Sign::StepBack, strings.step_back, "←", Act::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
-                { button(Sign::Step, strings.step, "→", Act::Step, ended, "btn--quiet") }
-                { button(Sign::Next, strings.next_interesting, ".", Act::NextInteresting, ended, "btn--quiet") }
+                { button(Sign::StepBack, strings.actions().step_back, "←", Act::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
+                { button(Sign::Step, strings.actions().step, "→", Act::Step, ended, "btn--quiet") }
+                { button(Sign::Next, strings.actions().next_interesting, ".", Act::NextInteresting, ended, "btn--quiet") }
             </div>
             <p class="transport__clock">
                 <span data-role="now">{ status.now.to_string() }</span>
@@ -82,8 +82,8 @@ pub fn transport(
             { paces(strings, speed_milli, usual_milli, on_act) }
             <Speed {speed_milli} {on_act} />
             <div class="transport__buttons">
-                { button(Sign::Restart, strings.restart, "", Act::Rerun, None, "btn--quiet transport__named") }
-                { button(Sign::Seed, strings.new_seed, "", Act::NewSeed, None, "btn--quiet transport__named") }
+                { button(Sign::Restart, strings.actions().restart, "", Act::Rerun, None, "btn--quiet transport__named") }
+                { button(Sign::Seed, strings.actions().new_seed, "", Act::NewSeed, None, "btn--quiet transport__named") }
             </div>
         </div>
     }
@@ -116,9 +116,15 @@ fn press(
 /// Slow, normal or fast, as the lesson goes; the slider beside it has every speed.
 fn paces(strings: &Strings, speed_milli: u32, usual_milli: u32, on_act: &Callback<Act>) -> Html {
     let paces = [
-        (strings.speed_slow, (usual_milli / 4).max(SPEED_MILLI_MIN)),
-        (strings.speed_normal, usual_milli),
-        (strings.speed_fast, (usual_milli * 8).min(SPEED_MILLI_MAX)),
+        (
+            strings.actions().speed_slow,
+            (usual_milli / 4).max(SPEED_MILLI_MIN),
+        ),
+        (strings.actions().speed_normal, usual_milli),
+        (
+            strings.actions().speed_fast,
+            (usual_milli * 8).min(SPEED_MILLI_MAX),
+        ),
     ];
     let choose = on_act.reform(move |event: Event| {
         let field = event.target_dyn_into::<HtmlSelectElement>();
@@ -130,12 +136,12 @@ fn paces(strings: &Strings, speed_milli: u32, usual_milli: u32, on_act: &Callbac
     });
     let is_one = paces.iter().any(|(_, milli)| *milli == speed_milli);
     html! {
-        <select class="transport__pace" aria-label={strings.speed} onchange={choose}>
+        <select class="transport__pace" aria-label={strings.actions().speed} onchange={choose}>
             { for paces.into_iter().map(|(name, milli)| html! {
                 <option selected={milli == speed_milli}>{ name }</option>
             }) }
             if !is_one {
-                <option selected=true disabled=true>{ strings.speed_own }</option>
+                <option selected=true disabled=true>{ strings.actions().speed_own }</option>
             }
         </select>
     }
@@ -152,7 +158,7 @@ struct SpeedProps {
 fn Speed(props: &SpeedProps) -> Html {
     let strings = use_prefs().strings();
     let words = speed_words(props.speed_milli);
-    let spoken = fill(strings.speed_times, &[&words]);
+    let spoken = fill(strings.actions().speed_times, &[&words]);
     let on_input = props.on_act.reform(|event: InputEvent| {
         let place = event
             .target_dyn_into::<HtmlInputElement>()
@@ -161,7 +167,7 @@ fn Speed(props: &SpeedProps) -> Html {
     });
     html! {
         <label class="transport__speed" title={spoken.clone()}>
-            <span class="unseen">{ strings.speed }</span>
+            <span class="unseen">{ strings.actions().speed }</span>
             <input type="range" min="0" max={speed_to_slider(SPEED_MILLI_MAX).to_string()} step="5"
                 value={speed_to_slider(props.speed_milli).to_string()} aria-valuetext={spoken}
                 oninput={on_input} />

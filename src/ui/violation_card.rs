@@ -80,10 +80,10 @@ pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Ac
                 <p>{ &violation.sentence }</p>
             </div>
             <p class="climax__acts">
-                { button("btn", strings.why, Act::Why(violation.record)) }
-                { button("btn", strings.violation_back, Act::SecondBack) }
-                { button("btn", strings.violation_share, Act::Share) }
-                { button("btn btn--primary", strings.violation_go_on, Act::GoOn) }
+                { button("btn", strings.actions().why, Act::Why(violation.record)) }
+                { button("btn", strings.actions().violation_back, Act::SecondBack) }
+                { button("btn", strings.actions().violation_share, Act::Share) }
+                { button("btn btn--primary", strings.actions().violation_go_on, Act::GoOn) }
             </p>
         </section>
     }

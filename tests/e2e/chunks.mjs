@@ -23,7 +23,7 @@ function asked(page, lessons = true) {
   page.on('request', (request) => {
     const chunk = /\/([a-z-]+)-[0-9a-f]{8,16}\.wasm$/.exec(request.url());
     const isShared = chunk?.[1] === 'shared';
-    const isWanted = chunk && !isShared && !(lessons && ['home', 'tools', 'panels', 'parts', 'links', 'faces', 'pages', 'base'].includes(chunk[1]));
+    const isWanted = chunk && !isShared && !(lessons && ['home', 'actions', 'tools', 'panels', 'parts', 'links', 'faces', 'pages', 'base'].includes(chunk[1]));
     if (isWanted && !request.serviceWorker()) names.push(chunk[1]);
   });
   return names;
@@ -69,12 +69,26 @@ export default {
   },
 
   async 'a first visit fetches its lesson and no other'(visits) {
-    for (const [path, chunks] of [['', ['base', 'home', 'retry']], ['#/lesson/raft', ['raft']], ['#/lesson/voting', ['voting']]]) {
+    for (const [path, chunks] of [['', ['base', 'home', 'retry']], ['#/lesson/raft', ['actions', 'raft']], ['#/lesson/voting', ['actions', 'voting']]]) {
       let names;
       const { page } = await visits.visit({ ...SETTLED, path, inside: false, watched: (page) => (names = asked(page, false)) });
       await page.locator('.stage svg').waitFor();
       assert.deepEqual(names.sort(), chunks, path);
     }
+  },
+
+  async 'a lesson plays before the chunk of actions has come, and a press waits for it'(visits) {
+    let release;
+    const held = new Promise((come) => (release = come));
+    const watched = (page) => page.context().route(/\/actions-\w+\.wasm$/, (route) => held.then(() => route.continue()));
+    const { page } = await visits.visit({ serviceWorker: false, path: 'raft/', watched });
+    const step = await page.getAttribute('[data-role=run]', 'data-step');
+    await page.waitForSelector(`[data-role=run]:not([data-step="${step}"])`);
+    await page.locator('.story__onward').click();
+    await page.locator('.coming [role=status]').waitFor();
+    release();
+    await page.locator('.story__step').waitFor();
+    assert.equal(await page.locator('.coming').count(), 0);
   },
 
   async 'pointing at a lesson on the map fetches it ahead'(visits) {
@@ -95,17 +109,19 @@ export default {
       // The lesson of a first visit, another lesson, a menu, a tab, and the lab.
       { chunk: 'voting', path: '#/lesson/voting', open: async () => {}, there: '.story__onward' },
       { chunk: 'paxos', path: '#/lesson/raft', open: (page) => go(page, '#/lesson/paxos'), there: '.bar__title:text("Paxos")' },
+      { chunk: 'actions', path: '#/lesson/raft', open: async () => {}, there: '.story__onward' },
+      { chunk: 'actions', path: 'raft/', alive: true, inside: false, open: (page) => page.locator('.story__onward').click(), there: '.story__step' },
       { chunk: 'tools', path: '#/lesson/raft', open: (page) => page.locator('.story__onward').press('?'), there: 'dialog' },
       { chunk: 'panels', path: '#/lesson/raft', inside: false, open: (page) => page.locator('[data-role=inside]').click(), there: '.inspector table' },
       { chunk: 'home', path: '', open: async () => {}, there: '.map' },
       { chunk: 'lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },
       { chunk: 'raft-lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },
     ];
-    for (const { chunk, path, inside = true, open, there } of cases) {
+    for (const { chunk, path, inside = true, alive = false, open, there } of cases) {
       let refuse = true;
       const address = new RegExp(`/${chunk}-[0-9a-f]{8,16}\\.wasm$`);
       const watched = (page) => page.context().route(address, (route) => (refuse ? route.abort() : route.continue()));
-      const { page } = await visits.visit({ ...SETTLED, path, inside, expect, watched });
+      const { page } = await visits.visit({ ...SETTLED, path, inside, alive, expect, watched });
       await open(page);
       const alert = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
       await alert.waitFor();

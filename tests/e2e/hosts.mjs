@@ -196,6 +196,25 @@ export default {
     assert.ok(asked.length <= 35, asked.join(' '));
   },
 
+  async 'under Save-Data nothing is fetched ahead, until the reader saves the site for offline use'(visits) {
+    const asked = [];
+    const before = () => Object.defineProperty(navigator.connection, 'saveData', { value: true });
+    const test = async () => {
+      const lesson = await visits.visit({ ...FIRST, path: 'raft/', before });
+      const { page } = lesson;
+      for (const part of ['[data-role=run]', '[data-role=inside]', '[data-role=break]']) await page.locator(part).hover();
+      await page.waitForLoadState('networkidle');
+      const code = asked.filter((path) => /\.(js|wasm)$/.test(path)).map((path) => path.replace(/-\w{8}/, ''));
+      assert.deepEqual(code.sort(), ['/netsplit-web.js', '/netsplit-web_bg.wasm', '/raft.wasm', '/shared.wasm']);
+      await page.locator('[data-role=break] > button').click();
+      await page.getByRole('toolbar').waitFor();
+      await page.evaluate(() => (location.hash = '#/'));
+      await page.locator('[data-role=offline] button').click();
+      await page.getByText('Everything is saved').waitFor();
+    };
+    await hosted(test, { heard: (path) => asked.push(path) })(visits);
+  },
+
   'two copies on one origin leave each other their caches': hosted(async (visits, { folder, close }) => {
     const { page } = await visits.visit({ ...FIRST, alive: false });
     await raftIsKept(page);

@@ -6,6 +6,8 @@
 // `--lighthouse` has Lighthouse judge the home
 // page and Raft too, as a phone that is really slowed down; of three times it prints the middle one. npx fetches it,
 // since nothing else needs it.
+// `--against=FOLDER` compares with another built site instead, in turns. *Start the story* is pressed the moment the
+// app has taken over, and `card` is when its first card is there. Each figure is the median of seven loads.
 //
 // The targets are a first paint within 1.5 s, a playable lesson within 3.5 s, and a layout shift of at most 0.05.
 
@@ -26,17 +28,39 @@ const LIGHTHOUSE = 'lighthouse@12.8.2';
 
 const site = await serve(dist, { brotli: true });
 const browser = await launch();
-console.log('address                      read, ms   app, ms   shift');
 const asked = process.argv.slice(2).filter((word) => word.startsWith('/')).map((path) => path.slice(1));
+const against = process.argv.find((word) => word.startsWith('--against='))?.slice('--against='.length);
+const other = against && (await serve(against, { brotli: true }));
+console.log(`address                      ${other ? '  app, ms     other     ratio  card, ms     other     ratio' : 'read, ms   app, ms   shift'}`);
 for (const path of asked.length > 0 ? asked : await paths()) {
-  const loads = [await load(path), await load(path), await load(path)];
-  const [read, app, shift] = ['read', 'app', 'shift'].map((key) => loads.map((it) => it[key]).sort((a, b) => a - b)[1]);
-  const cells = [Math.round(read), Math.round(app), shift.toFixed(3)];
+  const cells = await (other ? compared(path) : alone(path));
   console.log(`${`/${path}`.padEnd(28)} ${cells.map((cell) => String(cell).padStart(9)).join(' ')}`);
 }
+if (other) other.close();
 await browser.close();
 if (process.argv.includes('--lighthouse')) for (const path of ['', 'raft/']) await judge(path);
 site.close();
+
+function median(loads, key) {
+  return loads.map((it) => it[key]).sort((a, b) => a - b)[loads.length >> 1];
+}
+
+async function alone(path) {
+  const loads = [await load(site.address + path), await load(site.address + path), await load(site.address + path)];
+  return [Math.round(median(loads, 'read')), Math.round(median(loads, 'app')), median(loads, 'shift').toFixed(3)];
+}
+
+async function compared(path) {
+  const [ours, theirs] = [[], []];
+  for (let round = 0; round < 7; round++) {
+    ours.push(await load(site.address + path, true));
+    theirs.push(await load(other.address + path, true));
+  }
+  return ['app', 'card'].flatMap((key) => {
+    const [own, others] = [median(ours, key), median(theirs, key)];
+    return [Math.round(own), Math.round(others), (own / others).toFixed(2)];
+  });
+}
 
 /** The pages that the site's home page leads to. */
 async function paths() {
@@ -50,15 +74,15 @@ async function paths() {
 }
 
 /** Opens a page as a phone would, and waits until nothing comes any more. */
-async function load(path) {
+async function load(address, starts = false) {
   const context = await browser.newContext({ ...PHONE, locale: 'en-GB' });
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', SLOW_4G);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: CPU });
-  await page.addInitScript(observe, APP);
-  await page.goto(site.address + path, { waitUntil: 'commit' });
+  await page.addInitScript(observe, [APP, starts]);
+  await page.goto(address, { waitUntil: 'commit' });
   // Polling for the app would take time from the slowed processor.
   await sleep(6_000);
   await page.waitForSelector(APP, { timeout: 60_000 });
@@ -66,16 +90,22 @@ async function load(path) {
     read: performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN,
     shift: globalThis.shift,
     app: globalThis.app,
+    card: globalThis.card,
   }));
   await context.close();
   return seen;
 }
 
 /** Adds up the shifts of the layout that the visitor did not cause, and notes when the app had taken over. */
-function observe(selector) {
+function observe([selector, starts]) {
   const taken = new MutationObserver(() => {
     if (!document.querySelector(selector)) return;
-    globalThis.app = performance.now();
+    if (!globalThis.app) {
+      globalThis.app = performance.now();
+      if (starts) document.querySelector('.story__onward').click();
+    }
+    if (starts && !document.querySelector('.story__step')) return;
+    globalThis.card = performance.now();
     taken.disconnect();
   });
   taken.observe(document, { childList: true, subtree: true });

@@ -145,7 +145,9 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
     let mut column = Mounted::<StoryColumn>::with(props(&["two-terms"])).await;
     column.update(props(&["two-terms", "lost-entry"])).await;
     let acts = acts.borrow();
-    let warned = acts.iter().filter(|act| **act == Act::Warn(EN.unkept));
+    let warned = acts
+        .iter()
+        .filter(|act| **act == Act::Warn(EN.actions().unkept));
     assert_eq!(warned.count(), 1);
     let praised = acts.iter().filter(|act| matches!(act, Act::Notice(_)));
     assert_eq!(praised.count(), 2);
@@ -479,7 +481,7 @@ async fn homework_says_when_the_browser_keeps_nothing_and_can_still_be_exported(
     keep_solved("raft", &[task("two-terms", Some(1))], &run);
     let tasks = page(Page::Tasks, "").await;
     wait_ms(20).await;
-    assert_eq!(tasks.text("[data-role=unkept]"), EN.unkept);
+    assert_eq!(tasks.text("[data-role=unkept]"), EN.actions().unkept);
     assert_eq!(tasks.all(".task--solved").len(), 1);
     assert!(href(&tasks.one("[data-role=export]")).starts_with("blob:"));
 }

@@ -458,6 +458,6 @@ async fn a_message_that_takes_minutes_is_drawn_no_longer_than_the_diagram_needs(
             .filter_map(|place| place.parse().ok());
         let farthest = places.fold(0.0, |far: f64, place: f64| far.max(place.abs()));
         assert!(farthest > 0.0 && farthest < 10_000.0, "{line}");
-        click(&panel.named(EN.zoom_in)).await;
+        click(&panel.named(EN.actions().zoom_in)).await;
     }
 }

@@ -287,7 +287,7 @@ async fn an_arrow_of_the_space_time_diagram_asks_why_and_the_window_can_be_widen
     press_pointer(&panel.one(".arrow--lost")).await;
     let why = |id| Act::Why(RecordId(id));
     assert_eq!(*acts.borrow(), [why(5), why(6)]);
-    click(&panel.named(EN.zoom_out)).await;
+    click(&panel.named(EN.actions().zoom_out)).await;
     let windows = windows.borrow();
     let span = |window: &Window| window.until - window.from;
     assert!(span(&windows[windows.len() - 1]) > span(&windows[0]));
@@ -353,7 +353,7 @@ async fn the_story_follows_the_run_and_can_be_turned() {
     yew::scheduler::flush().await;
     assert_eq!(title(&panel), prose().title("story.boot").as_str());
     panel.update(props(1, Way::Driven(Haste::Quiet))).await;
-    assert_eq!(panel.text(".story__ahead"), EN.story_quiet);
+    assert_eq!(panel.text(".story__ahead"), EN.actions().story_quiet);
     panel.update(props(2, Way::Stands)).await;
     yew::scheduler::flush().await;
     assert_eq!(title(&panel), prose().title("story.timeout").as_str());
@@ -361,7 +361,7 @@ async fn the_story_follows_the_run_and_can_be_turned() {
     assert_eq!(acts.borrow().last(), Some(&Act::StoryBack));
     assert_eq!(panel.text(".story__ahead"), "");
     panel.update(props(1, Way::Stuck(false))).await;
-    assert_eq!(panel.text(".story__ahead"), EN.story_stuck);
+    assert_eq!(panel.text(".story__ahead"), EN.actions().story_stuck);
     click(&panel.named(EN.story_again)).await;
     assert_eq!(acts.borrow().last(), Some(&Act::Rerun));
 }
@@ -380,7 +380,7 @@ async fn a_card_comes_before_its_events_unless_a_question_holds_it_back() {
     panel.update(driven(Showing::HeldBack)).await;
     assert!(panel.one(".story__step").has_attribute("hidden"));
     assert!(!panel.text(".story").contains(title.as_str()));
-    assert_eq!(panel.text(".story__ahead"), EN.story_slow);
+    assert_eq!(panel.text(".story__ahead"), EN.actions().story_slow);
 }
 
 #[wasm_bindgen_test]
@@ -429,7 +429,10 @@ async fn a_question_explains_itself_only_once_answered() {
     };
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
-    assert!(card.text("[role=status]").starts_with(EN.predict_wrong));
+    assert!(
+        card.text("[role=status]")
+            .starts_with(EN.actions().predict_wrong)
+    );
     let reply = "This server got no majority in this term.";
     assert!(
         card.text("[role=status]").contains(reply),
@@ -437,7 +440,7 @@ async fn a_question_explains_itself_only_once_answered() {
     );
     assert_eq!(card.text(".option--right"), "S1");
     assert_eq!(card.text(".option--wrong"), "S2");
-    click(&card.named(EN.predict_go_on)).await;
+    click(&card.named(EN.actions().predict_go_on)).await;
     assert_eq!(acts.borrow().last(), Some(&Act::PassQuestion));
 }
 
@@ -471,7 +474,7 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
     column.update(props(Some(44))).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     let title = prose().title("task.two-terms");
-    let told = Act::Notice(fill(EN.task_solved_now, &[&title]));
+    let told = Act::Notice(fill(EN.actions().task_solved_now, &[&title]));
     assert_eq!(*acts.borrow(), [told], "told once");
     column.update(props(None)).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);

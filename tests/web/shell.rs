@@ -235,7 +235,7 @@ async fn a_run_too_long_for_a_link_says_what_to_do() {
     fresh();
     let dialog = Mounted::<Drawn>::with(shared(Err(LinkError::TooLong))).await;
     assert!(dialog.all("textarea").is_empty());
-    assert_eq!(dialog.text(".notice--bad"), EN.link_too_long);
+    assert_eq!(dialog.text(".notice--bad"), EN.actions().link_too_long);
 }
 
 #[wasm_bindgen_test]
@@ -248,17 +248,17 @@ async fn a_notice_can_be_taken_away() {
     let told = [Notice {
         id: 4,
         tone: Tone::Bad,
-        text: EN.link_damaged.into(),
+        text: EN.actions().link_damaged.into(),
         offer: Some((
-            EN.run_return.into(),
+            EN.actions().run_return.into(),
             Callback::from(move |_| offer.set(true)),
         )),
     }];
     let on_dismiss = Callback::from(move |id: u32| kept.borrow_mut().push(id));
     let props = drawn(move || notices(EN, &told, &on_dismiss));
     let notices = Mounted::<Drawn>::with(props).await;
-    assert!(notices.text("li").contains(EN.link_damaged));
-    click(&notices.named(EN.run_return)).await;
+    assert!(notices.text("li").contains(EN.actions().link_damaged));
+    click(&notices.named(EN.actions().run_return)).await;
     assert!(taken.get(), "what it offers is done");
     click(&notices.named(EN.dismiss)).await;
     assert_eq!(*gone.borrow(), [4]);

@@ -6,7 +6,7 @@ use crate::chunks::Page;
 use crate::links::path;
 use crate::pages::{OEMBED, PICTURES};
 use crate::plan;
-use crate::site::OFFLINE;
+use crate::site::{OFFLINE, is_fetched_ahead};
 use crate::workshop;
 
 /// The built site: the path of each file, and its text if it can name other files.
@@ -15,8 +15,10 @@ pub type Site = BTreeMap<String, Option<String>>;
 /// The download limit for one kind of visit, after brotli compression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Budget {
-    /// A first visit to a lesson, all in all: about two seconds on a slow phone line.
+    /// What a first visit to a lesson waits for: under two seconds on a slow phone line.
     First,
+    /// All that a first visit loads without a click, with what the service worker keeps for offline use.
+    Whole,
     /// Another lesson after it: its chunk.
     Further,
     /// The lab, and its part for a lesson, after that lesson.
@@ -29,7 +31,8 @@ impl Budget {
     /// The budget in bytes.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 360 * 1024,
+            Self::First => 300 * 1024,
+            Self::Whole => 750 * 1024,
             Self::Further => 100 * 1024,
             Self::Lab => 250 * 1024,
             Self::Workshop => 450 * 1000,
@@ -40,6 +43,7 @@ impl Budget {
     const fn words(self) -> &'static str {
         match self {
             Self::First => "first load of",
+            Self::Whole => "whole first visit to",
             Self::Further => "going on to",
             Self::Lab => "the lab of",
             Self::Workshop => "opening the",
@@ -59,7 +63,7 @@ pub struct Load {
 }
 
 /// The files that each kind of visit to a lesson loads, named by its chunk.
-pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<String>); 3] {
+pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<String>); 4] {
     let chunk = |name: &str| page.file(name).map(str::to_owned);
     let needs = plan::needs(&page.chunks, lesson).into_iter();
     let further = needs.filter(|name| *name != plan::SHARED).chain([lesson]);
@@ -69,8 +73,13 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
     let needs = plan::needs(&page.chunks, &lab).into_iter();
     let lab = needs.chain([lab.as_str()]).filter_map(chunk);
     let lab = lab.filter(|file| !first.contains(file)).collect();
+    let ahead = site
+        .keys()
+        .filter(|file| is_fetched_ahead(file, page, lesson));
+    let whole = first.iter().chain(ahead).cloned().collect();
     [
         (Budget::First, first),
+        (Budget::Whole, whole),
         (Budget::Further, further),
         (Budget::Lab, lab),
     ]
@@ -199,8 +208,7 @@ mod tests {
         }
     }
 
-    #[test]
-    fn each_visit_has_its_files_and_no_others() {
+    fn site_and_page() -> (Site, Page) {
         let names = [
             "lab",
             "raft",
@@ -248,8 +256,13 @@ mod tests {
         ];
         files.extend(names.map(|name| (format!("{name}.wasm"), None)));
         let owned = |(path, text): (String, Option<&str>)| (path, text.map(str::to_owned));
-        let site: Site = files.into_iter().map(owned).collect();
-        let [(_, first), (_, further), (_, lab)] = super::files(&site, &page, "raft");
+        (files.into_iter().map(owned).collect(), page)
+    }
+
+    #[test]
+    fn each_visit_has_its_files_and_no_others() {
+        let (site, page) = site_and_page();
+        let [(_, first), (_, whole), (_, further), (_, lab)] = super::files(&site, &page, "raft");
         let expected = [
             "app.css",
             "fonts/sans.woff2",
@@ -259,6 +272,13 @@ mod tests {
             "shared.wasm",
             "zh-CN/raft/index.html",
         ];
+        let ahead = [
+            "index.html",
+            "offline.js",
+            "text/raft.en.txt",
+            "text/raft.zh-CN.txt",
+        ];
+        assert_eq!(Vec::from_iter(whole.difference(&first)), ahead);
         assert_eq!(Vec::from_iter(first), expected);
         assert_eq!(Vec::from_iter(further), ["raft.wasm"]);
         assert_eq!(Vec::from_iter(lab), ["lab.wasm", "raft_lab.wasm"]);
@@ -274,6 +294,7 @@ mod tests {
     fn the_limit_itself_is_within_the_budget() {
         for budget in [
             Budget::First,
+            Budget::Whole,
             Budget::Further,
             Budget::Lab,
             Budget::Workshop,

@@ -2,18 +2,15 @@
 //! joined to few chunks, and made small.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::{env, thread};
+use std::{env, fs};
 
 use crate::plan::{self, Chunks};
 use crate::policy::integrity;
 use crate::run;
 use crate::scripts;
-use crate::setup::{self, toolchain::TARGET};
+use crate::setup::{self, small_std, toolchain::TARGET};
 use crate::tree::Tree;
 use crate::wasm;
 
@@ -115,9 +112,8 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
         !ends.is_ok_and(|ends| ends.iter().all(|end| *end <= constants_end))
     };
     let chunks = plan::chunks(&plan::pieces(&script)?, has_variables);
-    for (chunk, pieces) in &chunks {
-        join(tree, &work, chunk, pieces)?;
-    }
+    let all: Vec<_> = chunks.iter().collect();
+    run::on_all_cores(&all, |(chunk, pieces)| join(tree, &work, chunk, pieces))?;
     let mut bindgen = tree.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--keep-lld-exports", "--no-typescript"]);
     bindgen
@@ -135,7 +131,7 @@ fn by_effort(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> {
     let lessons = plan::lessons(chunks);
     let is_first = |name: &&String| {
         let needed = |lesson: &&str| plan::needs(chunks, lesson).contains(&name.as_str());
-        lessons.contains(&name.as_str()) || lessons.iter().any(needed)
+        *name == plan::ACTIONS || lessons.contains(&name.as_str()) || lessons.iter().any(needed)
     };
     let (first, rest): (Vec<_>, Vec<_>) = chunks.keys().partition(is_first);
     let page = (format!("{PAGE}_bg"), &SMALL[..]);
@@ -162,7 +158,13 @@ fn compile(tree: &Tree) -> Result<PathBuf, String> {
     ]);
     cargo.args(["--bin", PAGE, "--features", "split"]);
     // The splitter reads relocations.
-    let flags = format!("{} -Clink-arg=--emit-relocs", rust_flags());
+    let mut flags = format!("{} -Clink-arg=--emit-relocs", rust_flags());
+    if small_std::can_be_built(tree) {
+        cargo
+            .args(small_std::FOR_CARGO)
+            .env(small_std::ALLOWED, "1");
+        flags = format!("{flags} {}", small_std::FOR_RUSTC.join(" "));
+    }
     run::stream(cargo.env("RUSTFLAGS", flags.trim()))?;
     Ok(tree.compiled(&format!("{TARGET}/web/{PAGE}.wasm")))
 }
@@ -199,7 +201,7 @@ fn join(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Result<(), 
             }
         }
     }
-    let first = work.join("passing-on.wasm");
+    let first = work.join(format!("{chunk}.imports.wasm"));
     fs::write(&first, wasm::passing_on(GIVEN, &imports)).map_err(|error| told(&first, &error))?;
     // Not the native one: that of conda-forge is too old to join these modules.
     let mut merge = tree.npm_tool("binaryen/bin/wasm-merge");
@@ -227,27 +229,9 @@ fn shrink(
         "Smaller wasm",
         "wasm-opt shrinks the page and its chunks, several at once (a minute)",
     );
-    let next = AtomicUsize::new(0);
-    let failed = Mutex::new(None);
-    let cores = thread::available_parallelism().map_or(2, usize::from);
-    let work_off = || {
-        while let Some((name, how)) = files.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let file = work.join(format!("{name}.wasm"));
-            if let Err(problem) = optimise(tree, &file, how) {
-                // A panic of another thread would have ended this one too.
-                *failed.lock().unwrap_or_else(|other| other.into_inner()) = Some(problem);
-            }
-        }
-    };
-    thread::scope(|scope| {
-        for _ in 0..cores {
-            scope.spawn(work_off);
-        }
-    });
-    let failed = failed
-        .into_inner()
-        .unwrap_or_else(|other| other.into_inner());
-    failed.map_or(Ok(()), Err)
+    run::on_all_cores(files, |(name, how)| {
+        optimise(tree, &work.join(format!("{name}.wasm")), how)
+    })
 }
 
 /// Makes one wasm file small, in place.

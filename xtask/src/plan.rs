@@ -24,10 +24,14 @@ pub const PANELS: &str = "panels";
 pub const LINKS: &str = "links";
 /// The chunk of the page where students write Python.
 pub const WORKSHOP: &str = "workshop";
+/// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
+pub const ACTIONS: &str = "actions";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 7] = [HOME, PANELS, LINKS, WORKSHOP, CLASS, "pages", "tools"];
+const NO_LESSONS: [&str; 8] = [
+    HOME, ACTIONS, PANELS, LINKS, WORKSHOP, CLASS, "pages", "tools",
+];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -87,6 +91,10 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         }
         // Few open the workshop, so it takes a copy rather than move a piece to a chunk that more visits load.
         let is_copied = !has_variables(file) && others.remove(WORKSHOP);
+        // It takes a copy of what it shares.
+        if others.remove(ACTIONS) {
+            homes.insert(ACTIONS);
+        }
         if !others.is_empty() {
             homes.insert(chunk_of(&others));
         }
@@ -153,7 +161,7 @@ pub fn needs<'a>(chunks: &'a Chunks, chunk: &str) -> Vec<&'a str> {
 fn wanted(chunk: &str) -> Vec<&str> {
     match chunk {
         SHARED => vec![],
-        BASE => vec![SHARED],
+        BASE | ACTIONS => vec![SHARED],
         HOME | LINKS => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | LAB => vec![SHARED, BASE, LINKS, PARTS],
@@ -279,6 +287,14 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["paxos", "raft", "retry"], SHARED);
         assert_eq!(homes(&["lab", WORKSHOP], true), PARTS);
         assert!(!is_for_all(WORKSHOP));
+    }
+
+    #[test]
+    fn the_first_action_waits_for_one_chunk() {
+        assert_eq!(homes(&[ACTIONS, "home", "tools"], false), "actions base");
+        assert_eq!(homes(&[ACTIONS, "raft"], false), "actions raft");
+        assert_eq!(homes(&[ACTIONS, "tools"], true), SHARED);
+        assert_eq!(wanted(ACTIONS), [SHARED]);
     }
 
     #[test]

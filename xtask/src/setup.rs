@@ -11,6 +11,7 @@ mod download;
 mod lints;
 pub mod npm;
 pub mod python;
+pub mod small_std;
 pub mod toolchain;
 mod tools;
 mod wasm_std;
@@ -30,6 +31,8 @@ pub use lints::rustfmt;
 pub enum Need {
     /// A compiler for wasm32.
     Wasm,
+    /// The sources of its standard library, if they can be had.
+    StdSources,
     /// clippy and rustfmt.
     Lints,
     /// Node, and the npm packages of this checkout.
@@ -59,6 +62,7 @@ pub enum Need {
 /// For the optimised site. The browser captures the initial view of each page.
 pub const TO_BUILD: &[Need] = &[
     Need::Wasm,
+    Need::StdSources,
     Need::Npm,
     Need::Chrome,
     Need::Bindgen,
@@ -79,6 +83,7 @@ pub fn ready(tree: &Tree, needs: &[Need]) -> Result<(), String> {
     for need in needs {
         match need {
             Need::Wasm => toolchain::ready(tree)?,
+            Need::StdSources => small_std::ready(tree),
             Need::Lints => lints::ready(tree)?,
             Need::Npm => npm::ready(tree)?,
             Need::PythonLints => python::ready(tree)?,

@@ -16,6 +16,8 @@ use crate::styles;
 use crate::tree::Tree;
 use crate::workshop;
 
+pub use offline::is_fetched_ahead;
+
 /// The lesson shown on the home page; matches `FIRST` in `src/ui/home.rs`.
 const HOME: &str = "retry";
 /// The service worker.
@@ -134,6 +136,7 @@ fn start(public: &str, page: &Page) -> String {
     let all = page.file(plan::SHARED).into_iter().chain([wasm.as_str()]);
     lines.extend([
         line("/", files(&[HOME, plan::HOME])),
+        line("actions", files(&[plan::ACTIONS])),
         line("panels", files(&[plan::PANELS])),
         line("all", all.collect()),
     ]);
@@ -158,7 +161,7 @@ fn of_workshop(page: &Page) -> String {
     let wasm = format!("{}_bg.wasm", page.stem);
     let chunks = plan::needs(&page.chunks, plan::WORKSHOP).into_iter();
     let files = chunks
-        .chain([plan::WORKSHOP])
+        .chain([plan::WORKSHOP, plan::ACTIONS])
         .filter_map(|chunk| page.file(chunk));
     format!(
         "{{{}}}",

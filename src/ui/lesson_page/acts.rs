@@ -23,6 +23,25 @@ use yew::prelude::*;
 pub(super) const NO_OPTION: usize = usize::MAX;
 
 impl LessonPage {
+    /// Handles the messages that wait for the chunk `actions`.
+    pub(super) fn answer(&mut self, ctx: &Context<Self>, msg: Msg) {
+        match msg {
+            Msg::Act(act) => self.act(ctx, act),
+            Msg::Open(open) => self.open(open),
+            Msg::Ask(ask) => self.ask(ctx, ask),
+            Msg::Request(input) => self.request_and_play(ctx, input),
+            Msg::Drawn(links) => self.cut_links(ctx, links),
+            Msg::NoMoreWords => {
+                self.reading.more_words = false;
+                self.notify(
+                    Tone::Bad,
+                    self.prefs.strings().actions().more_words_missing.to_owned(),
+                );
+            }
+            _ => {}
+        }
+    }
+
     pub(super) fn act(&mut self, ctx: &Context<Self>, act: Act) {
         if !matches!(
             act,
@@ -352,7 +371,7 @@ impl LessonPage {
                 self.change_run(ctx, cell(opened), true);
             }
             Err(_) => {
-                let words = self.prefs.strings().link_refused;
+                let words = self.prefs.strings().actions().link_refused;
                 self.notify(Tone::Bad, words.to_owned());
             }
         }
@@ -390,7 +409,10 @@ impl LessonPage {
             self.source.left = Some((left, was_own));
             let strings = self.prefs.strings();
             let back = self.links.act.reform(|_: MouseEvent| Act::Return);
-            self.offer(strings.run_left, (strings.run_return, back));
+            self.offer(
+                strings.actions().run_left,
+                (strings.actions().run_return, back),
+            );
         }
     }
 

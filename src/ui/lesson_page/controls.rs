@@ -80,13 +80,13 @@ impl LessonPage {
                     </button>
                 </div>
                 <div data-stays="">{ steps.map(|status| self.steps(status)) }</div>
-                { check("story__ask", self.story_state.questions, strings.predict_ask, Act::Questions) }
-                { check("story__stops", self.story_state.stops, strings.violation_stop, Act::Stops) }
+                { check("story__ask", self.story_state.questions, strings.actions().predict_ask, Act::Questions) }
+                { check("story__stops", self.story_state.stops, strings.actions().violation_stop, Act::Stops) }
             </>
         }
     }
 
-    fn steps(&self, status: &Status) -> Html {
+    pub(super) fn steps(&self, status: &Status) -> Html {
         let speeds = (self.playback.speed_milli, self.playback.usual_milli);
         transport(self.prefs.strings(), status, speeds, &self.links.act)
     }
@@ -96,7 +96,7 @@ impl LessonPage {
         let (shown, links) = (&self.shown, &self.links);
         html! {
             <div class="lesson__strip">
-                { self.outcomes() }
+                { self.after_action(ctx, |actions| actions.outcomes) }
                 { self.chart(ctx) }
                 <Deferred>
                     <Timeline status={status.clone()} marks={shown.marks.clone()} branches={shown.branches.clone()}
@@ -130,7 +130,7 @@ impl LessonPage {
         Some(html! { <div class="chart" data-role="chart">{ content }</div> })
     }
 
-    pub(super) fn dock(&self, status: &Status) -> Html {
+    pub(super) fn dock(&self, ctx: &Context<Self>, status: &Status) -> Html {
         let (lang, links) = (self.lang(), &self.links);
         let can_repeat = self.story_state.mode == Mode::Story
             && self.story_state.contrast.is_none()
@@ -145,20 +145,30 @@ impl LessonPage {
         html! {
             <div class="lesson__controls" onpointerenter={|_: PointerEvent| Chunk::Tools.ahead()}
                 onfocusin={|_: FocusEvent| Chunk::Tools.ahead()}>
-                if can_repeat {
-                    <button type="button" class="btn" data-role="again" onclick={links.ask.reform(|_| Ask::Again)}>
-                        { icon(Sign::Restart) }<span>{ AGAIN.get(lang) }</span>
-                    </button>
-                }
+                { chunks::actions().filter(|_| can_repeat).map(|actions| (actions.again)(self)) }
                 { play_button(Strings::of(lang), status, self.is_playing(), &links.act) }
-                if self.is_free() { { self.steps(status) } }
+                { chunks::actions().filter(|_| self.is_free()).map(|actions| (actions.steps)(self, status)) }
                 { self.request(request, Some("request")) }
                 <Dropdown role="break" class="btn" {face}>
-                    <Toolbar facts={self.shown.facts.clone()} on_inputs={&links.inputs} on_open={&links.tool} />
+                    { self.unfolded(ctx, |actions| actions.toolbar) }
                 </Dropdown>
                 { self.way_inside("btn", Some("inside")) }
             </div>
         }
+    }
+
+    pub(super) fn again_button(&self) -> Html {
+        let (lang, links) = (self.lang(), &self.links);
+        html! {
+            <button type="button" class="btn" data-role="again" onclick={links.ask.reform(|_| Ask::Again)}>
+                { icon(Sign::Restart) }<span>{ AGAIN.get(lang) }</span>
+            </button>
+        }
+    }
+
+    pub(super) fn toolbar(&self) -> Html {
+        let links = &self.links;
+        html! { <Toolbar facts={self.shown.facts.clone()} on_inputs={&links.inputs} on_open={&links.tool} /> }
     }
 
     /// The lesson's main request.

@@ -3,7 +3,7 @@
 use super::LessonPage;
 use crate::checks::{Kind, Verdict};
 use crate::i18n::fill;
-use crate::session::{MarkKind, Session};
+use crate::session::{MarkKind, PropertyView, Session};
 use crate::sim::Micros;
 use crate::strings::Strings;
 use crate::ui::route::LessonRoute;
@@ -49,22 +49,24 @@ impl LessonPage {
         applies.then_some(deadline.at)
     }
 
-    /// The violation, if the run is at its deadline and the property is still pending.
-    pub(super) fn overdue(&self, run: &dyn Session) -> Option<Violation> {
-        let at = self.deadline_at(run).filter(|at| *at == run.status().now)?;
-        let (wanted, lang) = (
-            self.source.deadline.as_ref()?.property.as_deref(),
-            self.lang(),
-        );
-        let property = run.properties().into_iter().find(|property| {
+    /// The property that is still pending, if the run is at its deadline.
+    pub(super) fn late_property(&self, run: &dyn Session) -> Option<PropertyView> {
+        self.deadline_at(run).filter(|at| *at == run.status().now)?;
+        let wanted = self.source.deadline.as_ref()?.property.as_deref();
+        run.properties().into_iter().find(|property| {
             property.kind == Kind::Eventually
                 && matches!(property.verdict, Verdict::Pending)
                 && wanted.is_none_or(|id| id == property.id)
-        })?;
+        })
+    }
+
+    /// The same as a violation.
+    pub(super) fn overdue(&self, run: &dyn Session) -> Option<Violation> {
+        let (property, at, lang) = (self.late_property(run)?, run.status().now, self.lang());
         Some(Violation {
             name: Violation::headline(&property, lang),
             sentence: fill(
-                Strings::of(lang).overdue,
+                Strings::of(lang).actions().overdue,
                 &[&at.to_string(), property.claim.get(lang)],
             )
             .into(),

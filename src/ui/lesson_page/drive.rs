@@ -208,7 +208,7 @@ impl LessonPage {
         let words = match &self.shown.status {
             Some(status) if status.at_limit => strings.at_limit,
             Some(status) if status.next_at.is_none() => strings.nothing_left,
-            _ => strings.nothing_interesting,
+            _ => strings.actions().nothing_interesting,
         };
         self.notify(Tone::Info, words.to_owned());
     }

@@ -58,8 +58,8 @@ impl LessonPage {
             _ if self.is_own() && !self.is_over() && self.story_state.stuck.is_none() => {
                 (Act::Continue, Sign::Play, strings.play)
             }
-            _ if self.is_own() => (Act::Rerun, Sign::Restart, strings.restart),
-            _ if is_over => (Act::Replay, Sign::Restart, strings.link_play),
+            _ if self.is_own() => (Act::Rerun, Sign::Restart, strings.actions().restart),
+            _ if is_over => (Act::Replay, Sign::Restart, strings.actions().link_play),
             _ => (Act::TogglePlay, Sign::Play, strings.play),
         };
         let press = self.links.act.reform(move |_: MouseEvent| act.clone());

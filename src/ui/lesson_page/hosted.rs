@@ -130,7 +130,7 @@ impl Hosting for Workshop {
                     { page.stage() }
                 </section>
                 if page.panes.inside { { page.inspector(ctx, status) } } else { { page.strip(ctx, status) } }
-                { page.hosted_dock(status, self.ending.get()) }
+                { page.hosted_dock(ctx, status, self.ending.get()) }
                 { notices(strings, &page.news.notices, &links.dismiss) }
                 if page.panes.open.is_some() { { page.of_tools(ctx, |tools| tools.overlay, &links.close) } }
                 <Live key={page.lang().tag()} text={page.news.live.clone()} />
@@ -205,7 +205,12 @@ impl LessonPage {
         }
     }
 
-    fn hosted_dock(&self, status: &Status, ending: Option<&(u32, Violation)>) -> Html {
+    fn hosted_dock(
+        &self,
+        ctx: &Context<Self>,
+        status: &Status,
+        ending: Option<&(u32, Violation)>,
+    ) -> Html {
         let (strings, act) = (self.prefs.strings(), &self.links.act);
         let here = self
             .shown
@@ -225,11 +230,11 @@ impl LessonPage {
             });
         html! {
             <>
-                <div class="workshop__dock">{ self.dock(status) }</div>
+                <div class="workshop__dock">{ self.dock(ctx, status) }</div>
                 <div class="workshop__acts">
                     if let Some(onclick) = why {
                         <button type="button" class="btn" data-role="why" {onclick}>
-                            { strings.why }
+                            { strings.actions().why }
                         </button>
                     }
                     <button type="button" class="btn btn--quiet btn--icon" data-role="share" aria-label={strings.share} title={strings.share}

@@ -21,7 +21,7 @@ impl LessonPage {
     }
 
     pub(super) fn tell_question(&mut self) {
-        self.news.live = self.prefs.strings().question_waits.into();
+        self.news.live = self.prefs.strings().actions().question_waits.into();
         // A question that comes with a card waits until the card has been read.
         if self.story_state.mode == Mode::Free || self.card_here().is_none() {
             self.show_question();

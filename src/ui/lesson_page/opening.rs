@@ -1,6 +1,8 @@
 //! Initialising a lesson page: its settings and its run.
 
-use super::{LessonPage, Links, Mode, Msg, Props, RunCell, Words};
+use super::deadline::Deadline;
+use super::given::Given;
+use super::{LessonPage, Links, Mode, Msg, Props, RunCell, Words, sharing};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, living_run, stories};
 use crate::scene::Chart;
@@ -77,32 +79,39 @@ pub struct Opened {
     pub failed: Option<LinkError>,
 }
 
-/// The page's initial run: the run as the reader left it, the one that the URL specifies, or an autoplaying lesson,
-/// unless the reader wants lessons to open `from_start`.
+/// Whether an address opens a lesson that plays by itself, unless the reader wants lessons to open `from_start`.
+pub fn autoplays(route: &LessonRoute, from_start: bool) -> bool {
+    let is_asked_for = route.brings_run() || route.embed || route.task.is_some();
+    !(from_start || is_asked_for) && story(route).is_none() && seat::own().is_none()
+}
+
+/// The page's initial run: an autoplaying lesson, unless the reader left a run here or asked for another.
 pub fn begin(props: &Props, entry: Option<&str>, from_start: bool) -> Opened {
-    let own = !props.route.brings_run();
-    let opened = |run, own, alive| Opened {
-        run: Some(run),
-        own,
-        alive,
-        failed: None,
+    let is_new = props.opened.is_none() && entry.and_then(moment::kept).is_none();
+    let lives = is_new && autoplays(&props.route, from_start);
+    match (
+        lives.then(|| living(&props.route.id, false)).flatten(),
+        chunks::actions(),
+    ) {
+        (None, Some(actions)) => (actions.open)(props, entry),
+        (run, _) => Opened {
+            alive: run.is_some(),
+            run,
+            own: true,
+            failed: None,
+        },
+    }
+}
+
+/// The run as the reader left it, or else the one that the URL specifies.
+pub fn open_asked(props: &Props, entry: Option<&str>) -> Opened {
+    let ((run, failed), was_own) = match reopen(props, entry) {
+        Some((run, was_own)) => ((Some(run), None), was_own),
+        None => (open(props), false),
     };
-    if let Some((run, was_own)) = reopen(props, entry) {
-        return opened(run, own || was_own, false);
-    }
-    let is_asked_for = props.route.embed || props.route.task.is_some() || props.opened.is_some();
-    let lives = own
-        && !from_start
-        && !is_asked_for
-        && story(&props.route).is_none()
-        && seat::own().is_none();
-    if let Some(run) = lives.then(|| living(&props.route.id, false)).flatten() {
-        return opened(run, own, true);
-    }
-    let (run, failed) = open(props);
     Opened {
         run,
-        own,
+        own: was_own || !props.route.brings_run(),
         alive: false,
         failed,
     }
@@ -203,6 +212,32 @@ fn anew(
 }
 
 impl LessonPage {
+    /// Takes note of what the first run brings with it, and keeps its moments.
+    pub(super) fn note_source(&mut self, route: &LessonRoute) {
+        let (run, source) = (self.run.as_ref(), &mut self.source);
+        source.acted = run.is_some_and(is_set_up);
+        source.given = Given::of(run.filter(|_| route.brings_run()), route.show.is_some());
+        source.said = sharing::said(route);
+        source.stored = route.show.clone().map(AttrValue::from);
+        if let Some(run) = run.filter(|_| !source.own) {
+            let run = run.borrow();
+            let status = run.status();
+            source.brought_at = route.run.as_ref().map(|_| (status.step, status.now));
+            source.deadline = Deadline::of(route, run.as_ref());
+        }
+        self.keep_moments();
+    }
+
+    /// Scrolls to and focuses what the last action asked for.
+    pub(super) fn move_attention(&mut self) {
+        if let Some(come) = self.attention.come.take() {
+            come_to(come);
+        }
+        if let Some(focus) = self.attention.focus.take() {
+            focus_on(focus);
+        }
+    }
+
     /// The run of the opening has come to its end: another goes on.
     pub(super) fn live_again(&mut self, ctx: &Context<Self>) {
         let lesson = self.run.as_ref().map(|run| run.borrow().about().id);

@@ -4,6 +4,7 @@ use super::{LessonPage, Mode, Msg, RunCell};
 use crate::session::Advance;
 use crate::sim::Micros;
 use crate::ui::act::Thing;
+use crate::ui::chunks;
 use crate::ui::deferred::is_beginning;
 use crate::ui::panels::story_column::TASKS_TAB;
 use crate::ui::play::{Frames, Pace, advance, reduced_motion};
@@ -106,10 +107,9 @@ impl LessonPage {
             return false;
         };
         let before = run.borrow().status().step;
-        let has_ended = match (&self.story_state.drive, self.playback.until) {
-            (Some(_), _) => self.driven(ctx, &run, frame_ms),
-            (None, Some(until)) => self.replayed(&run, until, frame_ms),
-            (None, None) => self.played(ctx, &run, frame_ms),
+        let has_ended = match chunks::actions() {
+            Some(actions) => (actions.frame)(self, ctx, &run, frame_ms),
+            None => self.played(ctx, &run, frame_ms),
         };
         if has_ended {
             return true;
@@ -138,6 +138,20 @@ impl LessonPage {
         false
     }
 
+    /// One frame of a run that the story or a replay may steer; true when play ended.
+    pub(super) fn steered_frame(
+        &mut self,
+        ctx: &Context<Self>,
+        run: &RunCell,
+        frame_ms: f64,
+    ) -> bool {
+        match (&self.story_state.drive, self.playback.until) {
+            (Some(_), _) => self.driven(ctx, run, frame_ms),
+            (None, Some(until)) => self.replayed(run, until, frame_ms),
+            (None, None) => self.played(ctx, run, frame_ms),
+        }
+    }
+
     /// The speed of play. A task may need a message to be caught, so there the pointer on the stage slows it down.
     fn speed_now(&self) -> u32 {
         let is_task = self.panes.tab == TASKS_TAB && self.hover.is_on_stage;
@@ -157,7 +171,7 @@ impl LessonPage {
         let deadline = deadline.filter(|at| *at > before.now);
         let until = deadline.filter(|at| before.next_at.is_none() || *at < due);
         let mut ended = advance(run.borrow_mut().as_mut(), until.unwrap_or(due));
-        if deadline.is_some() && self.overdue(run.borrow().as_ref()).is_some() {
+        if deadline.is_some() && self.late_property(run.borrow().as_ref()).is_some() {
             ended = Advance::Violation;
         }
         let is_over =
@@ -174,7 +188,9 @@ impl LessonPage {
             );
         if stops {
             self.pause();
-            self.tell_end(ended);
+            if let Some(actions) = chunks::actions() {
+                (actions.tell_end)(self, ended);
+            }
         }
         stops
     }

@@ -120,7 +120,7 @@ impl LessonPage {
         let right = question.answer.map(|answer| answer.right);
         let right = right.and_then(|right| question.options.get(right));
         let (next, name) = match right {
-            Some(_) => (Act::PassQuestion, strings.predict_go_on),
+            Some(_) => (Act::PassQuestion, strings.actions().predict_go_on),
             None => (Act::Answer(NO_OPTION), strings.more().predict_show),
         };
         html! {
@@ -129,7 +129,7 @@ impl LessonPage {
                 { prose_text(words) }
                 <ol class="predict__options">{ for options }</ol>
                 <p role="status">
-                    if let Some(right) = right { { fill(strings.predict_answer, &[right.get(lang)]) } }
+                    if let Some(right) = right { { fill(strings.actions().predict_answer, &[right.get(lang)]) } }
                 </p>
                 <button type="button" class="btn btn--primary predict__go" title="Page Down"
                     onclick={act.reform(move |_: MouseEvent| next.clone())}>{ name }</button>

@@ -9,6 +9,7 @@ use crate::session::{
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
+use crate::ui::chunks;
 use crate::ui::menus::{Facts, RoleRef};
 use crate::ui::violation_card::Violation;
 use kit::board::Staging;
@@ -60,20 +61,16 @@ impl LessonPage {
     /// Refreshes all data from the run.
     pub(super) fn refresh(&mut self) {
         self.refresh_panels();
-        self.refresh_stage();
-        if let Some(run) = &self.run {
-            self.shown.facts = facts(
-                &**run.borrow(),
-                &self.shown.staging.scene,
-                self.prefs.strings(),
-            );
+        if let Some(actions) = chunks::actions() {
+            (actions.refresh)(self);
+        } else {
+            self.refresh_stage();
         }
     }
 
     fn refresh_panels(&mut self) {
         let Some(run) = self.run.clone() else { return };
-        let (mut run, is_playing) = (run.borrow_mut(), self.is_playing());
-        let overdue = self.overdue(run.as_ref()).filter(|_| !is_playing);
+        let (run, is_playing) = (run.borrow(), self.is_playing());
         let shown = &mut self.shown;
         shown.revision = shown.revision.wrapping_add(1);
         let nodes = run.nodes();
@@ -88,17 +85,6 @@ impl LessonPage {
         if shown.marks.as_slice() != run.marks() {
             shown.marks = Rc::new(run.marks().to_vec());
         }
-        let broken = run
-            .just_broken()
-            .filter(|_| !is_playing && self.story_state.stops);
-        let lang = self.prefs.lang();
-        let place = |record| run.why(record, lang).last()?.node;
-        shown.violation = broken
-            .and_then(|broken| Violation::of(&broken, &shown.named, place, lang))
-            .or(overdue);
-        if let Some(keeper) = &self.source.keeper {
-            keeper.set_own(self.source.own || shown.branches.len() > 1);
-        }
         keep_slice(&mut shown.properties, run.properties());
         keep_slice(&mut shown.story, run.story());
         let mut tasks = run.tasks();
@@ -112,10 +98,6 @@ impl LessonPage {
                 .take_if(|_| !self.source.acted || is_own && self.source.given.has(task.id));
         }
         keep_slice(&mut shown.tasks, tasks);
-        // No questions are asked during autoplay.
-        shown.prediction = run
-            .prediction()
-            .filter(|_| self.story_state.questions && self.story_state.mode != Mode::Alive);
         let is_client = |choice: &RequestChoice| {
             shown
                 .nodes
@@ -123,10 +105,40 @@ impl LessonPage {
                 .is_some_and(|node| !node.2)
         };
         shown.request = run.requests().into_iter().find(is_client);
+        shown.digest = (!is_playing).then(|| run.digest());
+    }
+
+    /// Refreshes the stage, and what a run that plays by itself does not show: a violation, a question, the latest event.
+    pub(super) fn refresh_after_actions(&mut self) {
+        let Some(run) = self.run.clone() else { return };
+        self.refresh_news(&mut **run.borrow_mut());
+        self.refresh_stage();
+        let strings = self.prefs.strings();
+        self.shown.facts = facts(&**run.borrow(), &self.shown.staging.scene, strings);
+    }
+
+    fn refresh_news(&mut self, run: &mut dyn Session) {
+        let is_playing = self.is_playing();
+        let overdue = self.overdue(run).filter(|_| !is_playing);
+        let shown = &mut self.shown;
+        let broken = run
+            .just_broken()
+            .filter(|_| !is_playing && self.story_state.stops);
+        let lang = self.prefs.lang();
+        let place = |record| run.why(record, lang).last()?.node;
+        shown.violation = broken
+            .and_then(|broken| Violation::of(&broken, &shown.named, place, lang))
+            .or(overdue);
+        if let Some(keeper) = &self.source.keeper {
+            keeper.set_own(self.source.own || shown.branches.len() > 1);
+        }
+        // No questions are asked during autoplay.
+        shown.prediction = run
+            .prediction()
+            .filter(|_| self.story_state.questions && self.story_state.mode != Mode::Alive);
         if shown.prediction.is_none() {
             self.story_state.question_seen = false;
         }
-        shown.digest = (!is_playing).then(|| run.digest());
         let kinds: &[EventKind] = if is_playing {
             &[EventKind::Fault, EventKind::Note, EventKind::Client]
         } else {

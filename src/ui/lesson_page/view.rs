@@ -28,13 +28,8 @@ use yew::prelude::*;
 impl LessonPage {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let embed = ctx.props().route.embed;
-        let content = match &self.source.failed {
-            // The message for someone sharing an overlong run would not help the person opening it.
-            Some(LinkError::TooLong) => self.failure(ctx, self.prefs.strings().link_longer),
-            Some(error) => self.failure(ctx, &link_error(self.prefs.strings(), error)),
-            None if embed => self.of_tools(ctx, |tools| tools.frame, &self.links.close),
-            None => self.lesson(ctx),
-        };
+        let other = chunks::actions().and_then(|actions| (actions.other_page)(self, ctx));
+        let content = other.unwrap_or_else(|| self.lesson(ctx));
         if embed {
             return html! { <main class="lesson lesson--embed">{ content }</main> };
         }
@@ -47,7 +42,11 @@ impl LessonPage {
             .as_ref()
             .and_then(|run| running_track(&**run.borrow()));
         let subtitle = track.map(|track| AttrValue::Static(track.title.get(self.lang())));
-        let (picker, more) = (self.picker(), self.run.as_ref().map(|_| self.more()));
+        let picker = self.unfolded(ctx, |actions| actions.picker);
+        let more = self
+            .run
+            .as_ref()
+            .map(|_| self.unfolded(ctx, |actions| actions.more));
         let share = self.run.as_ref().map(|_| self.links.share.clone());
         let class = classes!(
             "lesson",
@@ -64,6 +63,22 @@ impl LessonPage {
         }
     }
 
+    /// What stands in the lesson's place: why its link cannot be opened, or a frame for another site.
+    pub(super) fn other_page(&self, ctx: &Context<Self>) -> Option<Html> {
+        let page = match &self.source.failed {
+            // The message for someone sharing an overlong run would not help the person opening it.
+            Some(LinkError::TooLong) => {
+                self.failure(ctx, self.prefs.strings().actions().link_longer)
+            }
+            Some(error) => self.failure(ctx, &link_error(self.prefs.strings(), error)),
+            None if ctx.props().route.embed => {
+                self.of_tools(ctx, |tools| tools.frame, &self.links.close)
+            }
+            None => return None,
+        };
+        Some(page)
+    }
+
     /// The error page for a link that cannot be opened: the problem, and a link to the start of the lesson.
     fn failure(&self, ctx: &Context<Self>, words: &str) -> Html {
         let strings = self.prefs.strings();
@@ -72,7 +87,7 @@ impl LessonPage {
             <div class="page" role="alert">
                 <h1 class="unseen">{ strings.site_name }</h1>
                 <p class="notice notice--bad">{ words }</p>
-                <p><a class="btn btn--primary" href={start}>{ strings.open_start }</a></p>
+                <p><a class="btn btn--primary" href={start}>{ strings.actions().open_start }</a></p>
             </div>
         }
     }
@@ -81,17 +96,11 @@ impl LessonPage {
         let Some(status) = self.shown.status.clone() else {
             return Html::default();
         };
-        let (shown, links, strings) = (&self.shown, &self.links, self.prefs.strings());
+        let (shown, strings) = (&self.shown, self.prefs.strings());
         html! {
             <>
                 { self.story(ctx) }
-                if self.is_covered() {
-                    <div class="lesson__over">
-                        if !self.panes.presenter { { self.cautions(ctx) } }
-                        { self.violation() }
-                        { self.inspector(ctx, &status) }
-                    </div>
-                }
+                { chunks::actions().and_then(|actions| (actions.cover)(self, ctx, &status)) }
                 <section class="lesson__stage" aria-label={strings.stage_name}
                     data-role="run" data-step={status.step.to_string()}
                     data-now-us={status.now.0.to_string()}
@@ -103,11 +112,35 @@ impl LessonPage {
                     <Deferred>{ self.stage() }</Deferred>
                 </section>
                 { self.strip(ctx, &status) }
-                <Deferred>{ self.dock(&status) }</Deferred>
+                <Deferred>{ self.dock(ctx, &status) }</Deferred>
+                { self.after_action(ctx, |actions| actions.overlays) }
+                { self.waiting_notice(ctx) }
+                <Live key={self.lang().tag()} text={self.news.live.clone()} />
+            </>
+        }
+    }
+
+    /// What takes the column, if anything does.
+    pub(super) fn cover(&self, ctx: &Context<Self>, status: &Status) -> Option<Html> {
+        self.is_covered().then(|| {
+            html! {
+                <div class="lesson__over">
+                    if !self.panes.presenter { { self.cautions(ctx) } }
+                    { self.violation() }
+                    { self.inspector(ctx, status) }
+                </div>
+            }
+        })
+    }
+
+    /// Notices, presenter mode, and the open menu or dialog.
+    pub(super) fn overlays(&self, ctx: &Context<Self>) -> Html {
+        let (links, strings) = (&self.links, self.prefs.strings());
+        html! {
+            <>
                 { notices(strings, &self.news.notices, &links.dismiss) }
                 if self.panes.presenter { { self.of_tools(ctx, |tools| tools.presenter, &links.presenter) } }
                 if self.panes.open.is_some() { { self.of_tools(ctx, |tools| tools.overlay, &links.close) } }
-                <Live key={self.lang().tag()} text={self.news.live.clone()} />
             </>
         }
     }
@@ -178,7 +211,7 @@ impl LessonPage {
     }
 
     /// What stands above all else in the column. What covers the column says it in its place.
-    fn heading(&self, ctx: &Context<Self>) -> Html {
+    pub(super) fn heading(&self, ctx: &Context<Self>) -> Html {
         let cautions = (!self.is_covered() || self.panes.presenter).then(|| self.cautions(ctx));
         html! { <>{ cautions }{ self.violation().filter(|_| !self.is_covered()) }</> }
     }
@@ -214,7 +247,7 @@ impl LessonPage {
     fn said_line(&self) -> Html {
         match self.said() {
             Some(said) => html! {
-                <p class="said"><q>{ said }</q>{ " " }<small>{ self.prefs.strings().said_by }</small></p>
+                <p class="said"><q>{ said }</q>{ " " }<small>{ self.prefs.strings().actions().said_by }</small></p>
             },
             None => Html::default(),
         }
@@ -251,18 +284,9 @@ impl LessonPage {
             }
             Words::Missing => return words_missing(ctx, strings),
         };
-        if self.said().is_some() {
-            // A card of the story would speak of something else than the sharer does.
-            return html! {
-                <div class="lesson__story">
-                    { self.heading(ctx) }
-                    <div class="story-column">
-                        <h1 class="story-column__title">{ run.about().title.get(lang) }</h1>
-                        <p>{ strings.said_story }</p>
-                        <a class="btn" href={LessonRoute::start(run.about().id).hash()}>{ strings.open_start }</a>
-                    </div>
-                </div>
-            };
+        if let Some(other) = chunks::actions().and_then(|actions| (actions.other_story)(self, ctx))
+        {
+            return other;
         }
         let own = self.is_own();
         let watched = self.watched();
@@ -273,7 +297,7 @@ impl LessonPage {
                 onpointerover={word.reform(|event: PointerEvent| word_of(event.target()))}
                 onfocusin={word.reform(|event: FocusEvent| word_of(event.target()))}
                 onpointerleave={leave}>
-                { self.heading(ctx) }
+                { self.after_action(ctx, |actions| actions.heading) }
                 <Deferred><StoryColumn lesson={run.about().id} title={run.about().title.get(lang).to_owned()}
                     {prose} story={shown.story.clone()} way={self.way()}
                     showing={self.showing()} tab={self.panes.tab} on_tab={self.links.ask.reform(Ask::Tab)}
@@ -287,6 +311,26 @@ impl LessonPage {
         }
     }
 
+    /// The column of a run that its sharer has commented on. A card of the story would speak of something else.
+    pub(super) fn story_of_sharer(&self, ctx: &Context<Self>) -> Option<Html> {
+        let run = self
+            .run
+            .as_ref()
+            .filter(|_| self.said().is_some())?
+            .borrow();
+        let (lang, strings) = (self.lang(), self.prefs.strings());
+        Some(html! {
+            <div class="lesson__story">
+                { self.heading(ctx) }
+                <div class="story-column">
+                    <h1 class="story-column__title">{ run.about().title.get(lang) }</h1>
+                    <p>{ strings.actions().said_story }</p>
+                    <a class="btn" href={LessonRoute::start(run.about().id).hash()}>{ strings.actions().open_start }</a>
+                </div>
+            </div>
+        })
+    }
+
     pub(super) fn inspector(&self, ctx: &Context<Self>, status: &Status) -> Html {
         if !self.panes.inside {
             return Html::default();
@@ -298,7 +342,7 @@ impl LessonPage {
         html! {
             <div class="lesson__inspector">
                 <button type="button" class="btn btn--quiet inside" onclick={self.links.act.reform(|_: MouseEvent| Act::Inside)}>
-                    { icon(Sign::Close) }{ self.prefs.strings().inspector_close }
+                    { icon(Sign::Close) }{ self.prefs.strings().actions().inspector_close }
                 </button>
                 { content }
             </div>
@@ -345,12 +389,12 @@ impl LessonPage {
         };
         let Some(variant) = self.variant() else {
             return if self.run.as_ref().is_some_and(is_built) {
-                html! { <p class="on-purpose" data-role="built">{ icon(Sign::Warning) }{ strings.rule_is_built }</p> }
+                html! { <p class="on-purpose" data-role="built">{ icon(Sign::Warning) }{ strings.actions().rule_is_built }</p> }
             } else {
                 Html::default()
             };
         };
-        let words = fill(strings.variant_is_broken, &[&variant]);
+        let words = fill(strings.actions().variant_is_broken, &[&variant]);
         html! { <p class="on-purpose" data-role="on-purpose">{ icon(Sign::Violated) }{ words }</p> }
     }
 
@@ -366,17 +410,17 @@ impl LessonPage {
             .as_ref()
             .is_some_and(|status| status.at_limit);
         let words = match (&ctx.props().route.run, &self.source.said) {
-            _ if is_cut => strings.link_cut,
-            (None, _) => strings.link_stored,
-            (_, None) => strings.link_shared,
-            (_, Some(_)) => strings.link_said,
+            _ if is_cut => strings.actions().link_cut,
+            (None, _) => strings.actions().link_stored,
+            (_, None) => strings.actions().link_shared,
+            (_, Some(_)) => strings.actions().link_said,
         };
         let play = self.links.act.reform(|_: MouseEvent| Act::Replay);
         let close = ctx.link().callback(|_: MouseEvent| Msg::CloseBanner);
         html! {
             <div class="banner" role="status">
                 <p>{ words }</p>
-                <button type="button" class="btn btn--primary" onclick={play}>{ strings.link_play }</button>
+                <button type="button" class="btn btn--primary" onclick={play}>{ strings.actions().link_play }</button>
                 <button type="button" class="btn btn--quiet" onclick={close}>{ strings.dismiss }</button>
             </div>
         }

@@ -85,7 +85,7 @@ pub fn LinksPanel(props: &LinksProps) -> Html {
                 <NumberField field={loss} label={more.loss} unit="%" min={0} max={100} />
                 <NumberField field={duplication} label={more.duplication} unit="%" min={0} max={100} />
                 <NumberField field={reordering} label={more.reordering} unit="%" min={0} max={100} />
-                <button type="submit" class="btn btn--primary">{ strings.apply }</button>
+                <button type="submit" class="btn btn--primary">{ strings.actions().apply }</button>
             </form>
         </Panel>
     }

@@ -102,7 +102,7 @@ fn choices(props: &ScheduleProps, lang: Lang) -> Vec<(Input, String)> {
         .chain(servers.map(|(id, name, _)| (Target::Node(*id), name.clone())))
         .collect();
     [
-        (NodeFault::Crash, strings.crash_role),
+        (NodeFault::Crash, strings.actions().crash_role),
         (NodeFault::Pause, strings.more().pause_role),
     ]
     .into_iter()

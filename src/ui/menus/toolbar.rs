@@ -73,7 +73,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     };
     let crashes = facts.roles.iter().map(|(RoleRef(role), refused)| {
         let crash = Input::Node(Target::Role(role.role), NodeFault::Crash);
-        let label = fill(strings.crash_role, &[role.label.get(lang)]);
+        let label = fill(strings.actions().crash_role, &[role.label.get(lang)]);
         act(label, "crash-role", vec![crash], *refused)
     });
     let restarts: Vec<Input> = facts
@@ -84,14 +84,14 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let none_down = restarts.is_empty().then(|| words::NONE_DOWN.get(lang));
     let none_cut = (!facts.cut).then(|| words::NONE_CUT.get(lang));
     html! {
-        <div ref={row} class="faults" role="toolbar" aria-orientation="vertical" aria-label={strings.faults}
+        <div ref={row} class="faults" role="toolbar" aria-orientation="vertical" aria-label={strings.actions().faults}
             onkeydown={on_key} onclick={leave_after_pointer}>
             { for crashes }
             { act(words::RESTART_ALL.get(lang).to_owned(), "restart-all", restarts, none_down) }
-            { open(strings.partition, Tool::Partition) }
-            { act(strings.heal_all.to_owned(), "heal-all", vec![Input::HealAll], none_cut) }
+            { open(strings.actions().partition, Tool::Partition) }
+            { act(strings.actions().heal_all.to_owned(), "heal-all", vec![Input::HealAll], none_cut) }
             { open(words::LINKS_ALL.get(lang), Tool::Links) }
-            { open(strings.chaos, Tool::Schedule) }
+            { open(strings.actions().chaos, Tool::Schedule) }
             { open(words::ASK.get(lang), Tool::Ask) }
             { open(words::THINGS.get(lang), Tool::Things) }
         </div>

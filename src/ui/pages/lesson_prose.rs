@@ -30,7 +30,7 @@ impl Words {
         let (strings, again) = (Strings::of(self.lang), self.again.clone());
         html! {
             <div class="beside__row" role="alert">
-                <p class="notice notice--bad">{ strings.more_words_missing }</p>
+                <p class="notice notice--bad">{ strings.actions().more_words_missing }</p>
                 <button type="button" class="btn" onclick={move |_| again.emit(())}>
                     { strings.try_again }
                 </button>

@@ -139,7 +139,7 @@ fn table(strings: &Strings, props: &Props, rows: &[EventRow]) -> Html {
                 <tr>
                     <th scope="col">{ strings.more().column_time }</th>
                     <th scope="col">{ strings.more().column_what }</th>
-                    <th scope="col"><span class="unseen">{ strings.why }</span></th>
+                    <th scope="col"><span class="unseen">{ strings.actions().why }</span></th>
                 </tr>
             </thead>
             <tbody>{ for rows.iter().map(|row| one_row(strings, props, row)) }</tbody>
@@ -160,7 +160,7 @@ fn one_row(strings: &Strings, props: &Props, row: &EventRow) -> Html {
             <td>{ &row.words }</td>
             <td>
                 <button type="button" class="btn btn--quiet btn--icon btn--small"
-                    aria-label={fill(strings.more().why_of, &[&row.words])} title={strings.why}
+                    aria-label={fill(strings.more().why_of, &[&row.words])} title={strings.actions().why}
                     onclick={props.on.reform(move |_| Act::Why(id))}>
                     { icon(Sign::Why) }
                 </button>

@@ -46,8 +46,8 @@ impl SpaceTimePanel {
         html! {
             <>
                 <div class="space-time__tools">
-                    { button(Strings::of(lang).zoom_in, Sign::Plus, || Msg::Zoom { wider: false }) }
-                    { button(Strings::of(lang).zoom_out, Sign::Minus, || Msg::Zoom { wider: true }) }
+                    { button(Strings::of(lang).actions().zoom_in, Sign::Plus, || Msg::Zoom { wider: false }) }
+                    { button(Strings::of(lang).actions().zoom_out, Sign::Minus, || Msg::Zoom { wider: true }) }
                     { button(strings.earlier, Sign::Backward, || Msg::Pan(-500)) }
                     { button(strings.later, Sign::Onward, || Msg::Pan(500)) }
                     <button type="button" class="btn" onclick={link.callback(|_: MouseEvent| Msg::Present)}>

@@ -36,7 +36,7 @@ pub fn prediction_card(
     });
     html! {
         <section class="predict" tabindex="-1" aria-labelledby="predict-title">
-            <p class="predict__kicker">{ strings.predict }</p>
+            <p class="predict__kicker">{ strings.actions().predict }</p>
             <h2 id="predict-title">{ title }</h2>
             { prose_text(question) }
             <ul class="predict__options">{ for options }</ul>
@@ -65,9 +65,9 @@ fn outcome(
     let Some(answer) = prediction.answer else {
         return html! {
             <>
-                <p class="quiet">{ strings.predict_note }</p>
+                <p class="quiet">{ strings.actions().predict_note }</p>
                 <button type="button" class="btn btn--quiet" onclick={go_on}>
-                    { strings.predict_skip }
+                    { strings.actions().predict_skip }
                 </button>
             </>
         };
@@ -75,19 +75,19 @@ fn outcome(
     let right = prediction.options.get(answer.right);
     let right = right.map(|text| text.get(lang)).unwrap_or_default();
     let (word, reply) = match answer.chosen {
-        chosen if chosen == answer.right => (strings.predict_right, None),
+        chosen if chosen == answer.right => (strings.actions().predict_right, None),
         chosen if chosen < prediction.options.len() => {
-            (strings.predict_wrong, reply_to(chosen, replies))
+            (strings.actions().predict_wrong, reply_to(chosen, replies))
         }
         _ => ("", None),
     };
     html! {
         <div role="status">
-            <p><strong>{ word }</strong>{ " " }{ fill(strings.predict_answer, &[right]) }</p>
+            <p><strong>{ word }</strong>{ " " }{ fill(strings.actions().predict_answer, &[right]) }</p>
             { reply.map(prose_text) }
             { prose_text(explanation) }
             <button type="button" class="btn btn--primary predict__go" onclick={go_on}>
-                { strings.predict_go_on }
+                { strings.actions().predict_go_on }
             </button>
         </div>
     }

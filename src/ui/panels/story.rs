@@ -9,6 +9,7 @@ use crate::lessons;
 use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};
 use crate::strings::Strings;
 use crate::ui::act::Act;
+use crate::ui::chunks;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::route::LessonRoute;
 use crate::ui::settings::use_prefs;
@@ -123,33 +124,65 @@ pub fn StoryPanel(props: &Props) -> Html {
         card.cast::<web_sys::Element>()
             .inspect(|card| card.set_scroll_top(0));
     });
-    if let Some(name) = props.watched.as_deref() {
-        if props.prose.get(name).is_some() {
-            return html! { <div class="story"><div class="story__card">{ section(props, name) }</div></div> };
-        } else if !props.prose.is_whole() {
-            return html! { <p class="quiet" role="status">{ strings.words_coming }</p> };
-        }
+    let cards = chunks::actions().map(|actions| actions.cards);
+    if let Some(watched) = cards.and_then(|cards| (cards.watched)(strings, props)) {
+        return watched;
     }
-    let content = match (props.showing, props.story.get(shown)) {
-        (Showing::Without(card), _) => section(props, &format!("without.{card}")),
-        (Showing::Summary, Some(last)) => end(lang, props, last),
-        (_, Some(step)) if !is_opening => one_step(strings, props, step),
-        _ => opening(strings, props),
-    };
+    let content = cards.and_then(|cards| (cards.card)(lang, props, (!is_opening).then_some(shown)));
+    let content = content.unwrap_or_else(|| opening(strings, props));
     let is_busy = matches!(props.way, Way::Driven(_));
     html! {
         <div class="story">
-            if !is_opening { { progress(strings, props, shown) } }
+            { cards.filter(|_| !is_opening).map(|cards| (cards.progress)(strings, props, shown)) }
             // It stays when the card changes, so that a screen reader notices the new one.
             <div ref={card} class="story__card" tabindex="-1">
                 <div aria-live="polite" aria-busy={is_busy.to_string()}>{ content }</div>
-                if let Some(asked) = &props.asked {
-                    { prediction_card(lang, asked, props.prose, &props.on) }
-                }
-                { ahead(strings, props) }
+                { cards.zip(props.asked.as_ref()).map(|(cards, asked)| (cards.question)(lang, asked, props.prose, &props.on)) }
+                <p class="quiet story__ahead" role="status">{ cards.map_or("", |cards| (cards.ahead)(strings, props)) }</p>
             </div>
             { drive(lang, props, is_opening) }
         </div>
+    }
+}
+
+/// All that the panel shows besides the lesson's introduction. It comes with the chunk `actions`.
+pub struct Cards {
+    watched: fn(&Strings, &Props) -> Option<Html>,
+    card: fn(Lang, &Props, Option<usize>) -> Option<Html>,
+    progress: fn(&Strings, &Props, usize) -> Html,
+    pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Act>) -> Html,
+    ahead: fn(&Strings, &Props) -> &'static str,
+    reading_ms: fn(&Props, usize) -> f64,
+}
+
+pub(crate) static CARDS: Cards = Cards {
+    watched,
+    card,
+    progress,
+    question: prediction_card,
+    ahead,
+    reading_ms: card_reading_ms,
+};
+
+/// What stands in the story's place while a stored run is watched.
+fn watched(strings: &Strings, props: &Props) -> Option<Html> {
+    let name = props.watched.as_deref()?;
+    if props.prose.get(name).is_some() {
+        return Some(
+            html! { <div class="story"><div class="story__card">{ section(props, name) }</div></div> },
+        );
+    }
+    (!props.prose.is_whole())
+        .then(|| html! { <p class="quiet" role="status">{ strings.words_coming }</p> })
+}
+
+/// The card at this place, or what is shown in its stead; `None` for the introduction.
+fn card(lang: Lang, props: &Props, place: Option<usize>) -> Option<Html> {
+    let step = place.and_then(|place| props.story.get(place));
+    match (props.showing, step) {
+        (Showing::Without(card), _) => Some(section(props, &format!("without.{card}"))),
+        (Showing::Summary, Some(last)) => Some(end(lang, props, last)),
+        (_, step) => Some(one_step(Strings::of(lang), props, step?)),
     }
 }
 
@@ -194,10 +227,7 @@ fn incident(strings: &Strings, props: &Props) -> Html {
 fn use_card(props: &Props, latest: usize) -> usize {
     let card = use_state(|| (latest, Date::now()));
     let (index, since) = *card;
-    let step = index.checked_sub(1).and_then(|card| props.story.get(card));
-    let step = step.map_or("", |step| step.id);
-    let words = props.prose.get(&format!("story.{step}"));
-    let read_ms = words.map_or(0.0, |(title, html)| reading_ms(title) + reading_ms(html));
+    let read_ms = chunks::actions().map_or(0.0, |actions| (actions.cards.reading_ms)(props, index));
     let setter = card.setter();
     use_effect_with(
         (latest, index, matches!(props.way, Way::Plays | Way::Played)),
@@ -227,6 +257,14 @@ fn use_card(props: &Props, latest: usize) -> usize {
     }
 }
 
+/// How long it takes to read the card with this number, counted from 1.
+fn card_reading_ms(props: &Props, index: usize) -> f64 {
+    let step = index.checked_sub(1).and_then(|card| props.story.get(card));
+    let step = step.map_or("", |step| step.id);
+    let words = props.prose.get(&format!("story.{step}"));
+    words.map_or(0.0, |(title, html)| reading_ms(title) + reading_ms(html))
+}
+
 /// How far the story has come.
 fn progress(strings: &Strings, props: &Props, shown: usize) -> Html {
     let count = props.story.len();
@@ -234,7 +272,7 @@ fn progress(strings: &Strings, props: &Props, shown: usize) -> Html {
     html! {
         <p class="story__dots">
             { for (0..count).map(mark) }
-            <span>{ fill(strings.story_step, &[&(shown + 1).to_string(), &count.to_string()]) }</span>
+            <span>{ fill(strings.actions().story_step, &[&(shown + 1).to_string(), &count.to_string()]) }</span>
         </p>
     }
 }
@@ -259,8 +297,8 @@ fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
         _ => None,
     };
     let standing = match step.skipped {
-        true => strings.story_skipped,
-        false => strings.story_waiting,
+        true => strings.actions().story_skipped,
+        false => strings.actions().story_waiting,
     };
     let hidden = props.asked.is_some() || props.showing == Showing::HeldBack;
     html! {
@@ -288,9 +326,9 @@ fn prompt(strings: &Strings, props: &Props, step: &StoryView) -> Html {
     };
     html! {
         <aside class="prompt">
-            <p class="predict__kicker">{ strings.prompt_title }</p>
+            <p class="predict__kicker">{ strings.actions().prompt_title }</p>
             <h3>{ title }</h3>
-            { question(strings.prompt_answer, html, false) }
+            { question(strings.actions().prompt_answer, html, false) }
         </aside>
     }
 }
@@ -322,14 +360,18 @@ fn end(lang: Lang, props: &Props, last: &StoryView) -> Html {
     let tasks = new.into_iter().chain(solved).take(TASKS_OFFERED);
     let tasks = tasks.map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
-        open(TASKS_TAB, fill(strings.end_task, &[&title]))
+        open(TASKS_TAB, fill(strings.actions().end_task, &[&title]))
     });
     let build = rules.first().map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
-        open(BUILD_TAB, fill(strings.end_build, &[&title]))
+        open(BUILD_TAB, fill(strings.actions().end_build, &[&title]))
     });
-    let variant =
-        variant.map(|name| open(VARIANTS_TAB, fill(strings.end_variant, &[name.get(lang)])));
+    let variant = variant.map(|name| {
+        open(
+            VARIANTS_TAB,
+            fill(strings.actions().end_variant, &[name.get(lang)]),
+        )
+    });
     let track = track.clone().map(|(title, act)| {
         let press = props.on.reform(move |_: MouseEvent| act.clone());
         let words = fill(NEXT_STORY.get(lang), &[title.get(lang)]);
@@ -358,7 +400,7 @@ fn next_lesson(lang: Lang, lesson: &str) -> Html {
     let (address, words) = match (abouts.nth(1), crate::ui::seat::course()) {
         (_, Some(course)) => (format!("#/course?{course}"), strings.course.to_owned()),
         (Some(next), None) => {
-            let words = fill(strings.end_lesson, &[next.title.get(lang)]);
+            let words = fill(strings.actions().end_lesson, &[next.title.get(lang)]);
             (LessonRoute::start(next.id).hash(), words)
         }
         (None, None) => ("#/".to_owned(), strings.lesson_map.to_owned()),
@@ -405,21 +447,20 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
 }
 
 /// Why time runs fast, or why the story cannot go on.
-fn ahead(strings: &Strings, props: &Props) -> Html {
-    let words = match props.way {
+fn ahead(strings: &Strings, props: &Props) -> &'static str {
+    match props.way {
         Way::Driven(Haste::Slow) if props.showing != Showing::HeldBack => "",
         Way::Driven(haste) => pace(strings, haste),
-        Way::Stuck(true) => strings.story_broken,
-        Way::Stuck(false) => strings.story_stuck,
+        Way::Stuck(true) => strings.actions().story_broken,
+        Way::Stuck(false) => strings.actions().story_stuck,
         _ => "",
-    };
-    html! { <p class="quiet story__ahead" role="status">{ words }</p> }
+    }
 }
 
 fn pace(strings: &Strings, haste: Haste) -> &'static str {
     match haste {
-        Haste::Slow => strings.story_slow,
-        Haste::Quiet => strings.story_quiet,
-        Haste::Numbers => strings.story_numbers,
+        Haste::Slow => strings.actions().story_slow,
+        Haste::Quiet => strings.actions().story_quiet,
+        Haste::Numbers => strings.actions().story_numbers,
     }
 }

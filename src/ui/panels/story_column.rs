@@ -1,6 +1,5 @@
 //! The card column: the story, the tasks, the experiments and the reading. Its tabs stand in the bar.
 
-use super::predict::prediction_card;
 use super::prose::Prose;
 use super::setup::Specs;
 use super::story::{After, Showing, StoryPanel, Way};
@@ -119,13 +118,12 @@ pub fn StoryColumn(props: &Props) -> Html {
         (_, Some(panels)) => (panels.story)(&prefs, props, props.tab),
         (_, None) => coming.unwrap_or_default(),
     };
+    let question = chunks::actions().zip(props.prediction.as_ref().filter(|_| !is_in_story(props)));
     html! {
         <div class="story-column" data-tab={props.tab}>
             if let Some(course) = &props.course { { course_line(strings, course) } }
             <h1 class="unseen">{ &props.title }</h1>
-            if let Some(prediction) = props.prediction.as_ref().filter(|_| !is_in_story(props)) {
-                { prediction_card(prefs.lang(), prediction, props.prose, &props.on) }
-            }
+            { question.map(|(actions, asked)| (actions.cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
             <Tabs label={strings.story} tabs={Vec::from(parts)} selected={place} {on_select}>
                 { content }
             </Tabs>
@@ -161,43 +159,55 @@ fn course_line(strings: &Strings, course: &Part) -> Html {
     }
 }
 
-/// Saves the tasks that the run solves and announces the newly solved ones.
-#[hook]
-fn use_solved(props: &Props) {
-    let strings = use_prefs().strings();
-    let (lesson, prose, on) = (props.lesson, props.prose, props.on.clone());
-    let link = props.link.clone();
-    use_effect_with(
-        (props.tasks.clone(), super::tasks::counts(props)),
-        move |(tasks, own)| {
-            // Watching a solution solves nothing.
-            if !own {
-                return;
-            }
-            let (new, kept) = keep_solved(lesson, tasks, &link);
-            if !Chunk::Links.is_here() && tasks.iter().any(|task| task.solved.is_some()) {
-                // The tasks were kept without their run, and only a run can be handed in.
-                let tasks = tasks.clone();
-                spawn_local(async move {
-                    if Chunk::Links.fetch().await.is_ok() {
-                        keep_solved(lesson, &tasks, &link);
-                    }
-                });
-            }
-            for id in new {
-                let title = prose.title(&format!("task.{id}"));
-                on.emit(Act::Notice(fill(strings.task_solved_now, &[&title])));
-            }
-            if !kept && !TOLD.replace(true) {
-                on.emit(Act::Warn(strings.unkept));
-            }
-        },
-    );
+/// What the column does with the reader's progress. It comes with the chunk `actions`.
+pub struct Progress {
+    save_solved: fn(&Strings, &Props),
+    after: fn(&Props) -> After,
 }
 
-/// The first tab: the story.
-fn story(props: &Props) -> Html {
-    let (prose, on) = (props.prose, props.on.clone());
+pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
+
+/// Has the solved tasks saved whenever they change.
+#[hook]
+fn use_solved(props: &Props) {
+    let (strings, props) = (use_prefs().strings(), props.clone());
+    let watched = (props.tasks.clone(), super::tasks::counts(&props));
+    use_effect_with(watched, move |(_, own)| {
+        // Watching a solution solves nothing.
+        if let Some(actions) = chunks::actions().filter(|_| *own) {
+            (actions.progress.save_solved)(strings, &props);
+        }
+    });
+}
+
+/// Saves the tasks that the run solves and announces the newly solved ones.
+fn save_solved(strings: &Strings, props: &Props) {
+    let (lesson, prose, tasks, on) = (props.lesson, props.prose, &props.tasks, &props.on);
+    let link = props.link.clone();
+    let (new, kept) = keep_solved(lesson, tasks, &link);
+    if !Chunk::Links.is_here() && tasks.iter().any(|task| task.solved.is_some()) {
+        // The tasks were kept without their run, and only a run can be handed in.
+        let tasks = tasks.clone();
+        spawn_local(async move {
+            if Chunk::Links.fetch().await.is_ok() {
+                keep_solved(lesson, &tasks, &link);
+            }
+        });
+    }
+    for id in new {
+        let title = prose.title(&format!("task.{id}"));
+        on.emit(Act::Notice(fill(
+            strings.actions().task_solved_now,
+            &[&title],
+        )));
+    }
+    if !kept && !TOLD.replace(true) {
+        on.emit(Act::Warn(strings.actions().unkept));
+    }
+}
+
+/// What the end of the story offers.
+fn after(props: &Props) -> After {
     let mut choices = choices(props.specs).unwrap_or_default().iter();
     let entry = chunks::opening(props.lesson);
     let is_offered =
@@ -205,13 +215,20 @@ fn story(props: &Props) -> Html {
     let variant = choices.find(|choice| {
         choice.value != 0 && is_offered(choice.value) && is_taken(&props.course, choice)
     });
-    let after = After {
+    After {
         lesson: props.lesson,
         tasks: track_tasks(props).into(),
         variant: variant.map(|choice| &choice.label),
         track: next_track(props).map(|(track, act)| (&track.title, act)),
         on_tab: props.on_tab.clone(),
-    };
+    }
+}
+
+/// The first tab: the story.
+fn story(props: &Props) -> Html {
+    let (prose, on) = (props.prose, props.on.clone());
+    let after =
+        chunks::actions().map_or_else(After::default, |actions| (actions.progress.after)(props));
     let asked = props.prediction.clone().filter(|_| is_in_story(props));
     html! {
         <StoryPanel story={props.story.clone()} watched={props.watched.clone()} way={props.way} showing={props.showing}

@@ -86,7 +86,7 @@ fn build(prefs: &Prefs, props: &Props) -> Html {
         || asked.unwrap_or_default().to_owned(),
         |built| built.word(),
     );
-    let solved = prefs.strings().task_solved_now;
+    let solved = prefs.strings().actions().task_solved_now;
     let say = props
         .on
         .reform(move |task: String| Act::Notice(fill(solved, &[&task])));

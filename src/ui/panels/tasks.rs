@@ -164,7 +164,7 @@ pub fn TasksPanel(props: &Props) -> Html {
             if seat::seed(props.seed) != props.seed {
                 <p class="notice" data-role="foreign-seed">
                     { FOREIGN_SEED.get(lang) }{ " " }
-                    <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.new_seed }</button>
+                    <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.actions().new_seed }</button>
                 </p>
             }
             if solved > 0 { { may_go(lang) } }

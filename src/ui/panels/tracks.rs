@@ -18,7 +18,7 @@ pub fn tracks_row(lang: Lang, run: &dyn Session, on: &Callback<Act>) -> Html {
         return Html::default();
     };
     html! {
-        <div class="tracks" role="group" aria-label={Strings::of(lang).tracks}>
+        <div class="tracks" role="group" aria-label={Strings::of(lang).actions().tracks}>
             { choice(lang, run, core, on) }
             <p class="quiet">{ FURTHER.get(lang) }</p>
             { for further.iter().map(|track| choice(lang, run, track, on)) }

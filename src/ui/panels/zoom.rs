@@ -33,8 +33,8 @@ pub fn zoom_buttons(strings: &Strings, zoom: &UseStateHandle<usize>) -> Html {
     let wider = (**zoom + 1).min(SPANS_MS.len() - 1);
     html! {
         <>
-            { button(strings.zoom_in, Sign::Plus, zoom.saturating_sub(1)) }
-            { button(strings.zoom_out, Sign::Minus, wider) }
+            { button(strings.actions().zoom_in, Sign::Plus, zoom.saturating_sub(1)) }
+            { button(strings.actions().zoom_out, Sign::Minus, wider) }
         </>
     }
 }

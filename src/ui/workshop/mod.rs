@@ -65,7 +65,7 @@ fn Workshop(props: &Props) -> Html {
                 Some(Err(error)) if *error != LinkError::TooLong => {
                     link_error(Strings::of(lang), error)
                 }
-                _ => Strings::of(lang).link_longer.to_owned(),
+                _ => Strings::of(lang).actions().link_longer.to_owned(),
             };
             name_page(None, lang);
             return html! { <Shell class="page">{ list::list(lang, &route, Some(words)) }</Shell> };

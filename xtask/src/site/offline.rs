@@ -46,6 +46,12 @@ pub fn write(tree: &Tree, dist: &Path, page: &Page) -> Result<(), String> {
     fs::write(&path, head + &tree.read("static/offline.js")?).map_err(|error| told(&path, &error))
 }
 
+/// Whether the service worker fetches a file on a first visit to the lesson with this chunk: see `companions` there.
+pub fn is_fetched_ahead(file: &str, page: &Page, lesson: &str) -> bool {
+    let texts = format!("text/{}.", lesson.replace('_', "-"));
+    kept(file, page) == Kept::AtOnce || file.starts_with(&texts)
+}
+
 fn kept(file: &str, page: &Page) -> Kept {
     if file.ends_with(".png")
         || file.starts_with(OEMBED)

@@ -322,12 +322,12 @@ impl Compare {
                     { lab.compare_ahead }
                 </button>
                 <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::Begin(seed))}>
-                    { icon(Sign::Restart) }{ strings.restart }
+                    { icon(Sign::Restart) }{ strings.actions().restart }
                 </button>
                 <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::Begin(seed + 1))}>
-                    { icon(Sign::Seed) }{ strings.new_seed }
+                    { icon(Sign::Seed) }{ strings.actions().new_seed }
                 </button>
-                <span class="beside__row" role="group" aria-label={strings.speed}>{ for SPEEDS.map(speed) }</span>
+                <span class="beside__row" role="group" aria-label={strings.actions().speed}>{ for SPEEDS.map(speed) }</span>
                 <output data-role="now">{ self.runs.now().to_string() }</output>
             </div>
         }

@@ -85,7 +85,7 @@ pub fn Tasks(props: &Props) -> Html {
             if is_here { <p>{ lab.tasks_intro }</p> }
             { may_go(lang) }
             if !*kept {
-                <p class="notice notice--bad" role="alert" data-role="unkept">{ strings.unkept }</p>
+                <p class="notice notice--bad" role="alert" data-role="unkept">{ strings.actions().unkept }</p>
             }
             { words.notice() }
             { name_field(strings, "help-name", &homework.name, &changed) }

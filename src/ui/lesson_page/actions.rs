@@ -1,0 +1,116 @@
+//! The exports of the chunk `actions`: what answers the reader, and what only their actions bring onto the page.
+//!
+//! A lesson opens with a run that plays by itself, which needs none of this. So the first load goes without, and the
+//! chunk is fetched while the page is being built. Every other way into a lesson waits for it.
+
+use super::acts::fetch;
+use super::opening::{self, Opened};
+use super::{LessonPage, Msg, Props, RunCell};
+use crate::session::{Advance, Status};
+use crate::ui::chunks::{self, Chunk, Coming, over};
+use crate::ui::panels::story::{self, Cards};
+use crate::ui::panels::story_column::{self, Progress};
+use crate::ui::route::LessonRoute;
+use crate::ui::stored::RunPage;
+use crate::ui::timeline::{self, Extras};
+use yew::prelude::*;
+
+/// A view of a part of the page.
+type View = fn(&LessonPage, &Context<LessonPage>) -> Html;
+
+/// The exports of the chunk.
+pub struct Actions {
+    pub cards: &'static Cards,
+    pub progress: &'static Progress,
+    pub timeline: &'static Extras,
+    /// The page for an address whose run does not play by itself.
+    pub run_page: fn(LessonRoute) -> Html,
+    /// Opens such a run.
+    pub(super) open: fn(&Props, Option<&str>) -> Opened,
+    /// Takes note of where it came from.
+    pub(super) note_source: fn(&mut LessonPage, &LessonRoute),
+    pub(super) answer: fn(&mut LessonPage, &Context<LessonPage>, Msg),
+    pub(super) catch_up: fn(&mut LessonPage),
+    /// One frame of a run that is no longer playing by itself; true when play ended.
+    pub(super) frame: fn(&mut LessonPage, &Context<LessonPage>, &RunCell, f64) -> bool,
+    pub(super) refresh: fn(&mut LessonPage),
+    pub(super) move_attention: fn(&mut LessonPage),
+    pub(super) picker: View,
+    pub(super) more: View,
+    pub(super) toolbar: View,
+    pub(super) heading: View,
+    pub(super) outcomes: View,
+    pub(super) overlays: View,
+    /// What stands in the place of the lesson, of its card column, and over that column, if anything does.
+    pub(super) other_page: fn(&LessonPage, &Context<LessonPage>) -> Option<Html>,
+    pub(super) other_story: fn(&LessonPage, &Context<LessonPage>) -> Option<Html>,
+    pub(super) cover: fn(&LessonPage, &Context<LessonPage>, &Status) -> Option<Html>,
+    pub(super) again: fn(&LessonPage) -> Html,
+    pub(super) steps: fn(&LessonPage, &Status) -> Html,
+    pub(super) tell_end: fn(&mut LessonPage, Advance),
+}
+
+pub static ACTIONS: Actions = Actions {
+    cards: &story::CARDS,
+    progress: &story_column::PROGRESS,
+    timeline: &timeline::EXTRAS,
+    run_page: |route| html! { <RunPage {route} /> },
+    open: opening::open_asked,
+    note_source: LessonPage::note_source,
+    answer: LessonPage::answer,
+    catch_up: LessonPage::catch_up,
+    frame: LessonPage::steered_frame,
+    refresh: LessonPage::refresh_after_actions,
+    move_attention: LessonPage::move_attention,
+    picker: |page, _| page.picker(),
+    more: |page, _| page.more(),
+    toolbar: |page, _| page.toolbar(),
+    heading: LessonPage::heading,
+    outcomes: |page, _| page.outcomes().unwrap_or_default(),
+    overlays: LessonPage::overlays,
+    other_page: LessonPage::other_page,
+    other_story: LessonPage::story_of_sharer,
+    cover: LessonPage::cover,
+    again: LessonPage::again_button,
+    steps: LessonPage::steps,
+    tell_end: LessonPage::tell_end,
+};
+
+impl LessonPage {
+    /// Answers what the reader did, in order, as soon as the chunk is there.
+    pub(super) fn answer_waiting(&mut self, ctx: &Context<Self>) {
+        if let Some(actions) = chunks::actions() {
+            for msg in core::mem::take(&mut self.waiting) {
+                (actions.answer)(self, ctx, msg);
+            }
+        }
+    }
+
+    /// Fetches the chunk before the first action, unless the reader saves data.
+    pub(super) fn expect_actions(ctx: &Context<Self>) {
+        if !chunks::saves_data() {
+            fetch(ctx, Chunk::Actions);
+        }
+    }
+
+    /// A part that is empty until the reader has acted.
+    pub(super) fn after_action(&self, ctx: &Context<Self>, part: fn(&Actions) -> View) -> Html {
+        chunks::actions().map_or_else(Html::default, |actions| part(actions)(self, ctx))
+    }
+
+    /// What a dropdown holds. Until the chunk is there, opening the dropdown fetches it.
+    pub(super) fn unfolded(&self, ctx: &Context<Self>, part: fn(&Actions) -> View) -> Html {
+        chunks::actions().map_or_else(|| coming(ctx), |actions| part(actions)(self, ctx))
+    }
+
+    /// Says that an action waits for the chunk, or that the chunk did not come.
+    pub(super) fn waiting_notice(&self, ctx: &Context<Self>) -> Option<Html> {
+        let give_up = || ctx.link().callback(|()| Msg::GiveUp);
+        (!self.waiting.is_empty()).then(|| over(coming(ctx), self.prefs.strings(), &give_up()))
+    }
+}
+
+fn coming(ctx: &Context<LessonPage>) -> Html {
+    let on_here = ctx.link().callback(|()| Msg::Here);
+    html! { <Coming chunks={vec![Chunk::Actions]} {on_here} /> }
+}
