@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 const AXE = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -36,12 +37,13 @@ async function unfolded(page) {
   await page.locator('[data-fn=on_request_vote] > summary').click();
 }
 
-const SKINS = ['en', 'zh'].flatMap((lang) => ['light', 'dark'].map((theme) => ({ lang, theme })));
+// The language decides the markup and the theme the colours, so two skins show axe all of both.
+const SKINS = [{ lang: 'en', theme: 'light' }, { lang: 'zh', theme: 'dark' }];
 
 const home = Object.fromEntries(
   SKINS.map(({ lang, theme }) => [
     `home, ${lang}, ${theme}`,
-    async (visits) => check(await visits.visit({ path: '', lang, theme }), 'home'),
+    tagged(lang === 'en' ? ['brief'] : [], async (visits) => check(await visits.visit({ path: '', lang, theme }), 'home')),
   ]),
 );
 

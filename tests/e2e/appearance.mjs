@@ -271,7 +271,7 @@ export default {
   },
 
   async 'nothing moves before play, and messages glide while it plays'(visits) {
-    const lesson = await visits.visit(AT_START);
+    const lesson = await visits.visit({ ...AT_START, smooth: true });
     const places = () => lesson.page.locator('.messages > *').evaluateAll((all) => all.map((it) => it.getAttribute('transform')).join());
     await lesson.toLeader();
     const still = await lesson.status();
@@ -284,7 +284,7 @@ export default {
   },
 
   async 'messages are on the way from their sender to their receiver'(visits) {
-    const lesson = await visits.visit(AT_START);
+    const lesson = await visits.visit({ ...AT_START, smooth: true });
     await lesson.toLeader();
     assert.deepEqual(await astray(lesson.page), []);
     await moves(lesson);
@@ -295,7 +295,7 @@ export default {
   },
 
   async 'with reduced motion messages step instead of gliding'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, calm: true });
+    const lesson = await visits.visit({ ...INSPECTING, calm: true, smooth: true });
     await lesson.toLeader();
     const moved = await moves(lesson);
     assert.ok(moved <= FEW, `they stand still between steps, but moved in ${moved} frames`);

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
-import { NO_WORKER, PHONE } from './browser.mjs';
-import { LESSONS } from './every.mjs';
+import { FIRST_VISIT } from './browser.mjs';
+import { LESSONS } from './lessons.mjs';
 import { SUB_PATH } from './server.mjs';
 
 const LANGUAGES = [
@@ -33,7 +33,7 @@ const pagesBelow = (below) => (language) => ({
     // The server has the same files at its root, so a wrong address would load.
     const strays = [];
     const watched = (page) => page.on('request', (request) => request.url().startsWith(base) || strays.push(request.url()));
-    const lesson = await visits.visit({ base, path: `${language.folder}raft/`, clock: true, watched });
+    const lesson = await visits.visit({ ...FIRST_VISIT, base, path: `${language.folder}raft/`, clock: true, watched });
     const { page } = lesson;
     assert.deepEqual([await lesson.onward(), await lesson.onward()], ['boot', 'timeout']);
     assert.equal(await page.getAttribute('html', 'lang'), language.tag);
@@ -56,32 +56,30 @@ const pagesBelow = (below) => (language) => ({
   },
 });
 
-const opening = (name) => ({
-  async [`${name} opens alive, with one main button and at most 80 words that stay in place`](visits) {
-    const lesson = await visits.visit({ ...NO_WORKER, ...PHONE, path: `${name}/`, clock: true });
-    const { page } = lesson;
-    const words = (await page.locator('.story').innerText()).trim().split(/\s+/);
-    assert.ok(words.length > 20 && words.length <= 80, `${words.length} words`);
-    const main = await page.evaluate(() => {
-      const colour = (button) => getComputedStyle(button).backgroundColor;
-      const loud = colour(document.querySelector('.story__onward.btn--primary'));
-      return [...document.querySelectorAll('.btn')].filter((it) => it.checkVisibility() && colour(it) === loud).map((it) => it.className);
-    });
-    assert.equal(main.length, 1, `${main}`);
-    const start = await lesson.until({ playing: true });
-    const hasMoved = await page.evaluate(() => {
-      const height = () => document.querySelector('.hook').getBoundingClientRect().bottom;
-      const first = height();
-      return globalThis.fastForward(() => height() !== first, 5_000);
-    });
-    assert.equal(hasMoved, false, 'the text below the stage keeps its place');
-    await page.locator('.transport__play').tap();
-    const paused = await lesson.until({ playing: false });
-    assert.notEqual(paused.now_us, start.now_us, 'it ran by itself');
-    await lesson.skip(2_000);
-    assert.deepEqual(await lesson.status(), paused, 'one tap pauses it');
-  },
-});
+/** A lesson opens alive, with one main button and at most 80 words that stay in place. The visit needs `clock` and `touch`. */
+export async function assertAlive(lesson) {
+  const { page } = lesson;
+  const words = (await page.locator('.story').innerText()).trim().split(/\s+/);
+  assert.ok(words.length > 20 && words.length <= 80, `${words.length} words`);
+  const main = await page.evaluate(() => {
+    const colour = (button) => getComputedStyle(button).backgroundColor;
+    const loud = colour(document.querySelector('.story__onward.btn--primary'));
+    return [...document.querySelectorAll('.btn')].filter((it) => it.checkVisibility() && colour(it) === loud).map((it) => it.className);
+  });
+  assert.equal(main.length, 1, `${main}`);
+  const start = await lesson.until({ playing: true });
+  const hasMoved = await page.evaluate(() => {
+    const height = () => document.querySelector('.hook').getBoundingClientRect().bottom;
+    const first = height();
+    return globalThis.fastForward(() => height() !== first, 5_000);
+  });
+  assert.equal(hasMoved, false, 'the text below the stage keeps its place');
+  await page.locator('.transport__play').tap();
+  const paused = await lesson.until({ playing: false });
+  assert.notEqual(paused.now_us, start.now_us, 'it ran by itself');
+  await lesson.skip(2_000);
+  assert.deepEqual(await lesson.status(), paused, 'one tap pauses it');
+}
 
 const calm = {
   async 'with reduced motion a lesson opens with a leader and waits for Play'(visits) {
@@ -96,4 +94,4 @@ const calm = {
   },
 };
 
-export default Object.assign(calm, ...['', SUB_PATH].flatMap((below) => LANGUAGES.map(pagesBelow(below))), ...LESSONS.map(opening));
+export default Object.assign(calm, ...['', SUB_PATH].flatMap((below) => LANGUAGES.map(pagesBelow(below))));

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromium, firefox } from 'playwright-core';
-import { installClock } from './clock.mjs';
+import { fewerFrames, installClock } from './clock.mjs';
 import { Lacking } from './lacking.mjs';
 import { APP, Lesson } from './lesson.mjs';
 
@@ -57,9 +57,9 @@ function program(variable, names) {
 
 export const PHONE = { width: 390, height: 844, touch: true };
 export const LAPTOP = { width: 1366, height: 768 };
-/** A visitor without any stored settings, whose browser lets the site install its service worker. It is the default. */
+/** A visitor without any stored settings, whose browser lets the site install its service worker. */
 export const FIRST_VISIT = { inside: false, alive: true, serviceWorker: true };
-/** For tests that intercept requests, which a service worker would make in the page's place, and for repeats, where it only costs time. */
+/** The default. A service worker makes requests in the page's place, where a test cannot intercept them, and its caching costs time. */
 export const NO_WORKER = { serviceWorker: false };
 /** A returning visitor who has set lessons to wait at the start of their story. */
 export const AT_START = { ...NO_WORKER, alive: false };
@@ -69,6 +69,7 @@ export const INSPECTING = { ...AT_START, inside: true };
 /** A visitor's screen, language and taste. */
 const USUAL = {
   ...FIRST_VISIT,
+  ...NO_WORKER,
   path: '#/lesson/raft',
   width: 1280,
   height: 800,
@@ -79,6 +80,8 @@ const USUAL = {
   scripts: true,
   // Lets the test fast-forward time: see clock.mjs.
   clock: false,
+  // Plays at the browser's own frame rate, for those who look at frames: see `fewerFrames`.
+  smooth: false,
   base: null,
   before: null,
   watched: null,
@@ -95,7 +98,7 @@ export class Visits {
   }
 
   /**
-   * Opens the site in a fresh profile, as a first visit unless the options say otherwise: see `USUAL`. `before` is a function that runs in
+   * Opens the site in a fresh profile, as a first visit without a service worker unless the options say otherwise: see `USUAL`. `before` is a function that runs in
    * the page before the site does, `watched` is given the page before it opens; `expect` lists
    * patterns of console messages that may come.
    */
@@ -117,12 +120,23 @@ export class Visits {
     if (wish.inside) await page.addInitScript(keep, ['netsplit.inside', 'open']);
     if (!wish.alive) await page.addInitScript(keep, ['netsplit.open', 'start']);
     if (!wish.serviceWorker) await context.addInitScript(withoutServiceWorker);
+    if (!wish.smooth) await page.addInitScript(fewerFrames);
     if (wish.clock) await page.addInitScript(installClock);
     if (wish.before) await page.addInitScript(wish.before);
     await wish.watched?.(page);
     await page.goto((wish.base ?? this.address) + wish.path);
     if (wish.scripts) await page.waitForSelector(APP);
     return new Lesson(page, context);
+  }
+
+  /** Opens one address after the other as a first visit, in one page: that is cheaper than a profile for each. */
+  async *each([first, ...others], options = {}) {
+    const lesson = await this.visit({ ...options, path: first });
+    yield { page: lesson.page, path: first };
+    for (const path of others) {
+      await lesson.revisit(path);
+      yield { page: lesson.page, path };
+    }
   }
 
   watch(page, expect) {

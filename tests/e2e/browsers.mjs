@@ -5,7 +5,6 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
 const STATIC = join(import.meta.dirname, '../../static');
-const FIRST = { inside: false, alive: true, serviceWorker: true };
 
 const withSolvedTask = () => localStorage.setItem('netsplit.solved.raft', 'two-terms');
 
@@ -45,7 +44,7 @@ export default {
   },
 
   async 'where solved tasks are shown it says that they may be deleted'(visits) {
-    const lesson = await visits.visit({ ...FIRST, path: '', before: withSolvedTask });
+    const lesson = await visits.visit({ path: '', before: withSolvedTask });
     const { page } = lesson;
     const isSaid = (within) => page.locator(`${within} [data-role=may-go]`).getByText('Safari').waitFor();
     await isSaid('.home__map');
@@ -60,7 +59,7 @@ export default {
     const asFirefox = () => Object.defineProperty(navigator, 'userAgent', { value: 'Mozilla/5.0 Gecko/20100101 Firefox/140.0' });
     for (const [watched, asks] of [[null, true], [(page) => page.addInitScript(asFirefox), false]]) {
       const before = () => void (navigator.storage.persist = async () => (globalThis.hasAsked = true));
-      const lesson = await visits.visit({ ...FIRST, alive: false, before, watched });
+      const lesson = await visits.visit({ alive: false, before, watched });
       await lesson.unasked();
       await lesson.menu((await lesson.toLeader()).id, 'Crash');
       await lesson.toLeader();

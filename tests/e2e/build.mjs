@@ -4,42 +4,8 @@ import assert from 'node:assert/strict';
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findings } from './access.mjs';
 import { AT_START } from './browser.mjs';
 import { netsplit } from './cli.mjs';
-
-/** The lines that each rule needs. */
-const RULES = {
-  raft: {
-    vote: ['once', 'up-to-date', 'disk'],
-    commit: ['majority', 'own-term'],
-    accept: ['term', 'previous', 'suffix'],
-  },
-  paxos: { promise: ['lower', 'report', 'disk'], value: ['majority', 'reported', 'highest'] },
-  retry: { again: ['key', 'random', 'budget'] },
-  voting: { update: ['newer', 'half', 'one'], order: ['majority', 'pass-on', 'tie'] },
-  'consistent-hashing': { owner: ['points', 'next', 'machines'] },
-  heartbeat: { suspect: ['pause', 'sent', 'clock'], order: ['majority'], learn: ['outage'], merge: ['higher', 'tell'] },
-  'logs-and-clocks': { count: ['larger', 'receipt', 'disk'] },
-  monitoring: { alert: ['users', 'unknown', 'reset', 'repeat'] },
-  'load-balancing': { pick: ['usable', 'panic'], turn: ['weight', 'subtract'] },
-  tracing: { receive: ['arrival', 'job', 'bit', 'clock'] },
-  'primary-backup': { answer: ['all', 'read'], takeover: ['fence', 'wait', 'replace'] },
-  hdfs: { place: ['racks', 'trim'], report: ['stamp', 'current', 'returned'], sync: ['members', 'least'] },
-  locks: { fence: ['lower', 'read'], queue: ['guid', 'again'] },
-  'self-healing': { restart: ['backoff', 'startup'], plan: ['base', 'wait', 'seen'] },
-  transactions: { commit: ['all', 'record', 'promise', 'help', 'number'], undo: ['once', 'tombstone'] },
-  'checkpoint-rollback': {
-    line: ['orphan', 'repeat', 'whole'],
-    marker: ['send', 'order', 'channel'],
-    log: ['ahead', 'commit', 'lsn', 'sync'],
-  },
-  counters: { merge: ['larger', 'new'], count: ['disk', 'minus', 'once'] },
-  'dns-failover': { answer: ['left', 'negative', 'ask'], transfer: ['serial', 'compare'] },
-  redundancy: { count: ['distinct', 'versions', 'rooms'], takeover: ['promote', 'yield', 'prove'] },
-  'quorum-replication': { merge: ['replaced', 'new', 'vector'], put: ['number', 'store', 'wait'] },
-  'shared-memory': { read: ['majority', 'back', 'wait'], write: ['own', 'name', 'compare'] },
-};
 
 async function opened(visits, options) {
   const lesson = await visits.visit({ ...AT_START, ...options });
@@ -60,19 +26,20 @@ async function ended(page) {
   return end.getAttribute('data-state');
 }
 
-async function holds(visits, id, rules) {
-  const phone = { path: `#/lesson/${id}`, width: 390, height: 844, touch: true, lang: 'zh' };
-  const { page } = await opened(visits, phone);
-  for (const [rule, lines] of Object.entries(rules)) {
-    const choice = page.locator(`.build__rules [data-rule=${rule}]`);
+/** Chooses the needed lines of each rule: they must hold, and solve its task. */
+export async function buildRules(lesson, rules) {
+  const { page } = lesson;
+  await lesson.show('build');
+  await page.locator('[data-role=build]').waitFor();
+  for (const { id, needed } of rules) {
+    const choice = page.locator(`.build__rules [data-rule=${id}]`);
     if (await choice.count()) await choice.click();
-    for (const line of lines) await page.locator(`[data-line=${line}]`).check();
-    assert.equal(await tried(page), 'held', `${id} ${rule}`);
-    assert.ok(await page.locator('[data-role=hand-in]').count(), `${id} ${rule} is solved`);
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    assert.ok(wide <= 0, `${id} ${rule}: nothing is wider than the phone`);
+    for (const line of needed) await page.locator(`[data-line=${line}]`).check();
+    assert.equal(await tried(page), 'held', id);
+    assert.ok(await page.locator('[data-role=hand-in]').count(), `${id} is solved`);
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    assert.ok(wide <= 0, `${id}: nothing is wider than the phone`);
   }
-  assert.deepEqual(await findings(page), []);
 }
 
 export default {
@@ -112,8 +79,4 @@ export default {
     const [ada] = netsplit('grade', file).json.submissions;
     assert.deepEqual([ada.name, ada.solved], ['Ada', true]);
   },
-
-  ...Object.fromEntries(
-    Object.entries(RULES).map(([id, rules]) => [`${id}: the right lines hold, on a phone and in Chinese`, (visits) => holds(visits, id, rules)]),
-  ),
 };

@@ -1,10 +1,8 @@
 // The page says what is so: a broken property, its causes, the current task, and names that are whole.
 
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
 import { AT_START, INSPECTING, LAPTOP, PHONE } from './browser.mjs';
-
-const LESSONS = await readdir(new URL('../../lessons', import.meta.url));
+import { LESSONS } from './lessons.mjs';
 
 /** Retry at its double charge. */
 async function chargedTwice(visits, options) {
@@ -60,8 +58,10 @@ export default {
     for (const screen of [{ ...LAPTOP, lang: 'en' }, { ...PHONE, lang: 'zh' }]) {
       const lesson = await visits.visit({ ...INSPECTING, ...screen });
       const { page } = lesson;
-      for (const id of LESSONS) {
-        await lesson.reopen(`#/lesson/${id}`);
+      for (const { id } of LESSONS) {
+        const last = await page.waitForSelector('[data-role=run]');
+        await page.evaluate((id) => (location.hash = `#/lesson/${id}`), id);
+        await page.waitForFunction((last) => !last.isConnected, last);
         await page.locator('.state__table').first().waitFor();
         assert.deepEqual(await cramped(page), [], id);
         await page.locator('[data-pick^=node-]').last().press('Enter');

@@ -1,9 +1,9 @@
-// Every story is walked by Continue alone in both languages. It is then played at the fastest speed, where each card
-// must still stay long enough to be read. The clock is fast-forwarded, so minutes take seconds.
+// A story is walked by Continue alone. It is then played at the fastest speed, where each card must still stay long
+// enough to be read. The clock is fast-forwarded, so minutes take seconds.
 
 import assert from 'node:assert/strict';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
-import { LESSONS } from './every.mjs';
+import { tagged } from './tags.mjs';
 
 const VISITS = { en: { lang: 'en' }, zh: { lang: 'zh', ...PHONE } };
 /** The shortest time in which a newcomer can follow an event. */
@@ -36,7 +36,7 @@ async function walk(lesson) {
 }
 
 /** Runs in the page: replays the run at the fastest speed, and returns the cards in the order of their appearance. */
-async function replay(last) {
+export async function replay(last) {
   const find = (selector) => document.querySelector(selector);
   const cards = [];
   const observer = new MutationObserver(() => {
@@ -70,7 +70,7 @@ function readingMs(text) {
   return (count(/[a-z0-9']+/gi) + count(/[\u4e00-\u9fff]/g) / 1.5) * 250;
 }
 
-function assertReadable(cards) {
+export function assertReadable(cards) {
   assert.ok(cards.length > 1, 'the cards were observed');
   assert.equal(new Set(cards.map(({ id }) => id)).size, cards.length, `a card came twice: ${cards.map(({ id }) => id)}`);
   for (const [k, next] of cards.slice(1).entries()) {
@@ -79,7 +79,7 @@ function assertReadable(cards) {
   }
 }
 
-async function eachStory(visits, name, lang) {
+export async function eachStory(visits, name, lang) {
   const lesson = await visits.visit({ ...AT_START, ...VISITS[lang], path: `#/lesson/${name}`, clock: true });
   const { page } = lesson;
   await lesson.unasked();
@@ -141,15 +141,15 @@ async function newcomer(visits, options) {
   assert.equal(seen.filter(([, ms]) => ms >= SIGHT_MS).length, 5, seen.join('; '));
 }
 
-const stories = (name) => ({
-  [`${name}: Continue alone leads through it, in English`]: (visits) => eachStory(visits, name, 'en'),
-  [`${name}: Continue alone leads through it, in Chinese on a phone`]: (visits) => eachStory(visits, name, 'zh'),
-});
+const NEWCOMERS = [
+  { lang: 'en', path: 'raft/', device: 'laptop', screen: LAPTOP, tags: [] },
+  { lang: 'zh', path: 'zh-CN/raft/', device: 'phone', screen: PHONE, tags: [] },
+  { lang: 'zh', path: 'zh-CN/raft/', device: 'laptop', screen: LAPTOP, tags: ['firefox-only'] },
+];
 
-const newcomers = ([device, screen]) =>
-  Object.entries({ en: 'raft/', zh: 'zh-CN/raft/' }).map(([lang, path]) => ({
-    [`a newcomer sees a vote, a commit, two leaders and the loser: ${lang}, ${device}`]: (visits) =>
-      newcomer(visits, { ...screen, lang, path }),
-  }));
-
-export default Object.assign({}, ...Object.entries({ laptop: LAPTOP, phone: PHONE }).flatMap(newcomers), ...LESSONS.map(stories));
+export default Object.fromEntries(
+  NEWCOMERS.map(({ lang, path, device, screen, tags }) => [
+    `a newcomer sees a vote, a commit, two leaders and the loser: ${lang}, ${device}`,
+    tagged(tags, (visits) => newcomer(visits, { ...screen, lang, path })),
+  ]),
+);

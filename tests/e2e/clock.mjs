@@ -1,7 +1,7 @@
 // A clock that a test can fast-forward from inside the page. The app computes every frame, but the browser paints
 // few of them. Playwright's own clock costs a round trip and a paint per frame.
 
-/** Installs `fastForward` in the page. Time passes as usual between its calls. */
+/** Installs `fastForward` and `settled` in the page. Time passes as usual between its calls. */
 export function installClock() {
   /** The longest frame that the app counts in full: `FRAME_MS_MAX` in src/ui/play.rs. */
   const FRAME_MS = 50;
@@ -11,6 +11,7 @@ export function installClock() {
   const frames = new Map();
   const timers = new Map();
   let skipped_ms = 0;
+  let loading = 0;
 
   const fire = (pending, id, ...values) => {
     const entry = pending.get(id);
@@ -32,6 +33,23 @@ export function installClock() {
   globalThis.cancelAnimationFrame = (id) => (frames.delete(id), cancelAnimationFrame(id));
   globalThis.clearTimeout = (id) => (timers.delete(id), clearTimeout(id));
 
+  // Skipped time would otherwise run out while a chunk or a text is on its way, and sooner on a busy machine.
+  const loads = [
+    [globalThis, ['fetch']],
+    [Response.prototype, ['text', 'arrayBuffer']],
+    [WebAssembly, ['compile', 'compileStreaming', 'instantiate', 'instantiateStreaming']],
+  ];
+  for (const [owner, names] of loads) {
+    for (const name of names) {
+      const load = owner[name];
+      owner[name] = function (...values) {
+        loading++;
+        return load.apply(this, values).finally(() => loading--);
+      };
+    }
+  }
+  const nextTask = () => new Promise((resume) => setTimeout(resume));
+
   /** Yew renders in microtasks, and continues a long render in a timer without delay. */
   async function rendered() {
     for (let turn = 0; turn < 40; turn++) {
@@ -39,6 +57,12 @@ export function installClock() {
       await null;
     }
   }
+
+  /** Waits until the page has what it asked for, and has rendered it. */
+  async function settled() {
+    for (await rendered(); loading > 0; await rendered()) await nextTask();
+  }
+  globalThis.settled = settled;
 
   /** Fires each timer at its due time, and then one frame. */
   async function skip(ms) {
@@ -51,17 +75,49 @@ export function installClock() {
     }
     skipped_ms += Math.max(0, end - Date.now());
     for (const id of [...frames.keys()]) fire(frames, id, frameTime());
-    await rendered();
+    await settled();
   }
 
   /** Skips ahead until `isDone()` holds, by `most_ms` at most. Returns whether it holds. */
   globalThis.fastForward = async (isDone, most_ms, frame_ms = FRAME_MS) => {
-    await rendered();
+    await settled();
     for (let frame = 1; !isDone() && frame * frame_ms <= most_ms; frame++) {
       await skip(frame_ms);
-      // Downloads finish only between tasks.
-      if (frame % FRAMES_PER_TASK === 0) await new Promise((resume) => setTimeout(resume));
+      // The messages of workers arrive only between tasks.
+      if (frame % FRAMES_PER_TASK === 0) await nextTask();
     }
     return Boolean(isDone());
   };
+}
+
+/**
+ * Gives the page a frame every 50 ms, the longest that the app counts in full. A run then plays at its usual speed, and
+ * the browser paints a third as much.
+ */
+export function fewerFrames() {
+  /** The browser's next frame comes at most 17 ms after this pause. */
+  const PAUSE_MS = 35;
+  const { requestAnimationFrame, setTimeout } = globalThis;
+  const waiting = new Map();
+  let lastId = 0;
+  let isComing = false;
+  let drawn_ms = -Infinity;
+
+  function draw(frame_ms) {
+    [isComing, drawn_ms] = [false, frame_ms];
+    for (const [id, callback] of [...waiting]) {
+      try {
+        if (waiting.delete(id)) callback(frame_ms);
+      } catch (error) {
+        reportError(error);
+      }
+    }
+  }
+  globalThis.requestAnimationFrame = (callback) => {
+    if (!isComing) setTimeout(() => requestAnimationFrame(draw), Math.max(0, drawn_ms + PAUSE_MS - performance.now()));
+    isComing = true;
+    waiting.set(++lastId, callback);
+    return lastId;
+  };
+  globalThis.cancelAnimationFrame = (id) => void waiting.delete(id);
 }

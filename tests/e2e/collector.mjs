@@ -2,7 +2,7 @@
 // hears.
 
 import assert from 'node:assert/strict';
-import { Visits } from './browser.mjs';
+import { FIRST_VISIT, Visits } from './browser.mjs';
 import { NEVER } from './server.mjs';
 
 /** A browser without service workers, as in some private windows: the page asks for everything itself. */
@@ -22,8 +22,8 @@ async function heard(visits, mischief, wish = {}) {
 }
 
 export default {
-  async 'the default visit has no settings, and gets the service worker'(visits) {
-    const lesson = await visits.visit();
+  async 'a first visit has no settings, and gets the service worker'(visits) {
+    const lesson = await visits.visit(FIRST_VISIT);
     await lesson.page.locator('.lesson--alive').waitFor();
     assert.equal(await lesson.page.locator('.inspector').count(), 0);
     assert.deepEqual(await lesson.page.evaluate(() => Object.keys(localStorage)), []);

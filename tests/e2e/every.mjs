@@ -1,19 +1,17 @@
-// What every lesson has: whoever adds a lesson gets these tests for it.
+// The two tests of every lesson, each in one visit: whoever adds a lesson gets them. thorough.mjs has more.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
-import { AT_START, INSPECTING, NO_WORKER, PATIENCE_MS, PHONE } from './browser.mjs';
-import { letters } from './letters.mjs';
+import { assertAlive } from './arrival.mjs';
+import { APP, PATIENCE_MS, PHONE } from './browser.mjs';
+import { buildRules } from './build.mjs';
+import { LESSONS, forEachLesson } from './lessons.mjs';
+import { walkStories } from './walk.mjs';
 
-const LIST = await readFile(join(import.meta.dirname, '../../src/lessons/mod.rs'), 'utf8');
-/** The names of the lessons, from the list that the site is built from. */
-export const LESSONS = [...LIST.matchAll(/^ {4}(\w+), \w+: \w+;$/gm)].map(([, name]) => name.replaceAll('_', '-'));
-assert.ok(LESSONS.includes('raft') && LESSONS.length > 1, `the list of lessons was not read: ${LESSONS}`);
-
-/** Steps until the run stands at that step, or has nothing left to do. */
-async function step(lesson, until) {
+/** Steps until the run stands at that step, or has nothing left to do. The visit needs `clock`. */
+export async function step(lesson, until) {
   await lesson.unasked();
   // In the page, so that the moments on the way are not painted.
   return lesson.page.evaluate(async (until) => {
@@ -24,20 +22,26 @@ async function step(lesson, until) {
       // As in `Lesson.next`.
       press();
       press();
-      // Yew renders in a microtask, and continues a long render in a timer.
-      await null;
-      if (now() === before) await new Promise((rendered) => setTimeout(rendered, 30));
+      await globalThis.settled();
     }
     return now();
   }, until);
 }
 
-async function overflow(page) {
-  return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+/** The languages in which the page is wider than the screen. The page is left in the other language. */
+function overflowing(page) {
+  return page.evaluate(async () => {
+    const root = document.documentElement;
+    const look = () => (root.scrollWidth > root.clientWidth ? [root.lang] : []);
+    const [lang, before] = [root.lang, look()];
+    document.querySelector('[data-role=language]').click();
+    if (!(await globalThis.fastForward(() => root.lang !== lang, 5_000))) throw new Error(`The page stays in ${lang}.`);
+    return [...before, ...look()];
+  });
 }
 
 /** Opens one tab of the inspector after the other, then each section of the card column, and looks at its panel. */
-async function eachTab(lesson, look) {
+export async function eachTab(lesson, { rules }, look) {
   const { page } = lesson;
   await lesson.lookInside();
   const tabs = await page.locator('.inspector [role=tab]').evaluateAll((all) => all.map((tab) => tab.id));
@@ -46,25 +50,17 @@ async function eachTab(lesson, look) {
     const panel = `#${tab.replace('tab-', 'panel-')}`;
     await page.locator(`#${tab}`).click();
     await page.locator(panel).waitFor();
+    await page.evaluate(() => globalThis.settled());
     await look(tab, panel);
   }
   for (const section of ['tasks', 'build', 'variants', 'setup', 'more', 'story']) {
-    if (section === 'build' && (await page.locator('[data-section=build]').count()) === 0) continue;
+    if (section === 'build' && rules.length === 0) continue;
     await lesson.show(section);
     const panel = `.story-column[data-tab=${section}] > .tabs > [role=tabpanel]`;
     await page.locator(section === 'tasks' ? `${panel} .tasks` : panel).waitFor();
+    await page.evaluate(() => globalThis.settled());
     await look(section, panel);
   }
-}
-
-/** Runs axe on the whole page once, and then on each panel that was closed. */
-async function checkTabs(lesson) {
-  const { page } = lesson;
-  await page.locator('.inspector [role=tabpanel]').first().waitFor();
-  assert.deepEqual(await findings(page), []);
-  await eachTab(lesson, async (tab, panel) => {
-    if (tab !== 'tab-state') assert.deepEqual(await findings(page, panel), [], tab);
-  });
 }
 
 /** Opens the first stored run by loading the site, and the others by their hash; each must take a step. */
@@ -100,73 +96,60 @@ async function playStored(lesson, name, address) {
   }, [name, runs, unlisted, PATIENCE_MS]);
 }
 
-const of = (name) => ({
-  async [`${name}: the map leads to it and back, and its link replays`](visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '' });
-    await lesson.page.locator(`.map a[href="#/lesson/${name}"]`).click();
-    await lesson.page.waitForSelector('[data-role=run]');
-    await lesson.page.locator('.lesson__story h1').waitFor();
-    assert.ok((await step(lesson, 20)) > 0);
-    const { hash, digest } = await lesson.share();
-    await lesson.page.goBack();
-    await lesson.page.locator('.home__map').waitFor();
-    await lesson.page.evaluate((hash) => (location.hash = hash), hash);
-    await lesson.page.locator('.banner').waitFor();
-    await lesson.until({ digest });
-  },
+/** Goes from the map into a lesson, takes steps, shares the run, goes back, and opens the link. Gives that link. */
+export async function fromMapAndBack(lesson, name, steps) {
+  const { page } = lesson;
+  await page.locator(`.map a[href="#/lesson/${name}"]`).click();
+  await page.waitForSelector('[data-role=run]');
+  await page.locator('.lesson__story h1').waitFor({ state: 'attached' });
+  assert.ok((await step(lesson, steps)) > 0);
+  const link = await lesson.share();
+  assert.ok(link.hash.startsWith(`#/lesson/${name}?`), `the map led to ${link.hash}`);
+  await page.goBack();
+  await page.locator('.home__map').waitFor();
+  await page.evaluate((hash) => (location.hash = hash), link.hash);
+  await page.locator('.banner').waitFor();
+  await lesson.until({ digest: link.digest });
+  return link;
+}
 
-  async [`${name}: its tabs, in English and light; a friend gets the same run, and every stored run plays`](visits) {
-    const lesson = await visits.visit({ ...INSPECTING, path: `#/lesson/${name}` });
-    await step(lesson, 40);
-    await checkTabs(lesson);
-    await lesson.lookInside();
-    assert.ok((await step(lesson, 60)) > 0);
-    const { hash, digest } = await lesson.share();
-    const friend = await visits.visit({ ...AT_START, path: hash });
-    await friend.page.locator('.banner').waitFor();
-    assert.equal((await friend.until({ digest })).digest, digest);
-    await playStored(friend, name, visits.address);
-  },
+/** One pass through the tabs. axe sees the two languages in turn, and the whole page at the first tab. */
+async function checkTabs(visit, lesson) {
+  const { page } = visit;
+  await eachTab(visit, lesson, async (tab, panel) => {
+    assert.deepEqual(await overflowing(page), [], `${tab} is wider than the screen`);
+    assert.deepEqual(await findings(page, tab === 'tab-state' ? undefined : panel), [], tab);
+  });
+}
 
-  async [`${name}: its tabs, in Chinese and dark`](visits) {
-    const lesson = await visits.visit({ ...INSPECTING, path: `#/lesson/${name}`, lang: 'zh', theme: 'dark' });
-    await step(lesson, 40);
-    await checkTabs(lesson);
-  },
+/** All that a lesson has besides its story, on a phone. Every other lesson is in the dark theme. */
+async function useTools(visits, lesson) {
+  const { id, rules } = lesson;
+  const theme = LESSONS.indexOf(lesson) % 2 ? 'dark' : 'light';
+  // Trunk's build has no page of its own for any lesson.
+  const hasPages = (await fetch(`${visits.address}raft/`, { method: 'HEAD' })).ok;
+  const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}`, clock: true });
+  const { page } = visit;
+  await assertAlive(visit);
 
-  async [`${name}: the last row of a hall can read its stage`](visits) {
-    const path = `#/lesson/${name}`;
-    let lesson;
-    for (const [width, height] of [[1280, 720], [1920, 1080]]) {
-      await lesson?.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
-      await lesson?.page.setViewportSize({ width, height });
-      await lesson?.reopen(path);
-      lesson ??= await visits.visit({ ...NO_WORKER, path, width, height });
-      await lesson.page.keyboard.press('p');
-      await lesson.page.locator('.hall__caption').waitFor();
-      const kinds = new Set();
-      for (let press = 0; press < 25; press++) {
-        const written = await letters(lesson.page);
-        const small = written.filter(({ px }) => px < height / 38);
-        assert.deepEqual(small, [], `a thirty-eighth of ${height} is ${height / 38}`);
-        for (const { kind } of written) kinds.add(kind);
-        await lesson.page.keyboard.press('ArrowRight');
-      }
-      for (const kind of ['node__noun', 'message__words']) assert.ok(kinds.has(kind), `${kind} was seen`);
-    }
-  },
+  await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
+  await page.goto(visits.address);
+  await page.waitForSelector(APP);
+  const { hash, digest } = await fromMapAndBack(visit, id, 40);
+  await visit.revisit(hash);
+  await page.locator('.banner').waitFor();
+  await visit.until({ digest });
 
-  async [`${name}: it fits a phone`](visits) {
-    const lesson = await visits.visit({ ...INSPECTING, ...PHONE, path: `#/lesson/${name}` });
-    for (const lang of ['en', 'zh-CN']) {
-      if (lang !== 'en') await lesson.reopen(`#/lesson/${name}?lang=${lang}`);
-      assert.equal(await lesson.page.getAttribute('html', 'lang'), lang);
-      await step(lesson, 40);
-      await eachTab(lesson, async (tab) => {
-        assert.ok((await overflow(lesson.page)) <= 0, `${lang}: ${tab} is wider than the screen`);
-      });
-    }
-  },
-});
+  await checkTabs(visit, lesson);
+  if (rules.length > 0) {
+    await buildRules(visit, rules.slice(0, 1));
+    assert.deepEqual(await findings(page, '[data-role=build]'), []);
+  }
+  await page.evaluate(() => localStorage.setItem('netsplit.inside', 'closed'));
+  await playStored(visit, id, visits.address);
+}
 
-export default Object.assign({}, ...LESSONS.map(of));
+export default forEachLesson([], (lesson) => ({
+  'every card of its stories can be read, on every screen and for long enough': (visits) => walkStories(visits, lesson),
+  'its page, the map, its link, its tabs, a rule and its stored runs work on a phone': (visits) => useTools(visits, lesson),
+}));

@@ -124,15 +124,4 @@ export default {
     await lesson.page.getByRole('slider', { name: 'Timeline' }).press('End');
     assert.equal((await lesson.status()).digest, branch.digest);
   },
-
-  async 'in the retry story Continue loses the reply, and its key is recognised'(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/retry', clock: true });
-    const { page } = lesson;
-    await lesson.unasked();
-    const reached = () => page.locator('.story__dot--reached').count();
-    for (let turn = 0; (await reached()) < 5; turn++) {
-      assert.ok(turn < 5, 'each press reaches a step');
-      await lesson.onward();
-    }
-  },
 };

@@ -18,7 +18,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { AT_START, INSPECTING, NO_WORKER, PHONE, Visits, launch } from './browser.mjs';
 import { netsplit } from './cli.mjs';
-import { LESSONS } from './every.mjs';
+import { LESSONS } from './lessons.mjs';
 import { serve } from './server.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -84,7 +84,7 @@ function percentile(times, part) {
 
 /** Plays the run of nine servers at this speed. */
 async function crowded(visits, speed, diagram) {
-  const lesson = await visits.visit({ ...INSPECTING, path: link(diagram) });
+  const lesson = await visits.visit({ smooth: true, ...INSPECTING, path: link(diagram) });
   await lesson.page.locator('.banner button').last().click();
   await lesson.unasked();
   const slider = lesson.page.locator('.transport__speed input');
@@ -98,13 +98,13 @@ async function crowded(visits, speed, diagram) {
 async function opened(visits, name) {
   if (CROWDS.includes(name)) {
     const { link } = netsplit('run', ...name.split(' '), '--until', '3s').json;
-    const lesson = await visits.visit({ ...AT_START, ...PHONE, path: link });
+    const lesson = await visits.visit({ smooth: true, ...AT_START, ...PHONE, path: link });
     await lesson.page.locator('.banner button').last().click();
     await lesson.unasked();
     await lesson.page.locator('.transport__play').click();
     return { lesson, said: '' };
   }
-  return { lesson: await visits.visit({ ...NO_WORKER, path: `#/lesson/${name}` }), said: '' };
+  return { lesson: await visits.visit({ smooth: true, ...NO_WORKER, path: `#/lesson/${name}` }), said: '' };
 }
 
 async function measure(visits, { name, times: speed }, { seconds, profile, diagram }) {
@@ -158,7 +158,7 @@ const browser = await launch();
 const visits = new Visits(browser, site.address);
 const rows = [];
 try {
-  const runs = values.lessons ? [...LESSONS, ...CROWDS].map((name) => ({ name })) : SPEEDS;
+  const runs = values.lessons ? [...LESSONS.map(({ id }) => id), ...CROWDS].map((name) => ({ name })) : SPEEDS;
   for (const [k, speed] of runs.entries()) {
     const profile = values.profile && `${values.profile}-${k + 1}.cpuprofile`;
     const how = { seconds: Number(values.seconds), profile, diagram: values.diagram };

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, INSPECTING, LAPTOP, PHONE } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 const BROKEN = '#/lesson/raft?show=variant.vote-not-persisted';
 
@@ -34,7 +35,7 @@ async function atCard(visits, card, options) {
 const isClipped = (locator) => locator.evaluate((it) => it.scrollHeight > it.clientHeight + 1);
 
 export default {
-  async 'the keyboard alone leads through a story, its question and its end'(visits) {
+  'the keyboard alone leads through a story, its question and its end': tagged(['brief'], async (visits) => {
     const lesson = await visits.visit({ clock: true });
     const { page } = lesson;
     await page.locator('.story__onward').waitFor();
@@ -61,7 +62,7 @@ export default {
     await hasFocus(page, '.story__end');
     assert.ok(await lesson.inView('.story__end h2'));
     assert.deepEqual(await findings(page), []);
-  },
+  }),
 
   async 'the keyboard alone reaches a violation, shares it and goes on'(visits) {
     const lesson = await visits.visit({ path: BROKEN, clock: true });

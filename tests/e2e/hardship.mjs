@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { APP, AT_START, INSPECTING } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 /** Waits until the service worker has what was opened: the lesson once it was told which. */
 async function kept(page) {
@@ -88,7 +89,7 @@ export default {
     await lesson.context.setOffline(false);
   },
 
-  async 'everything can be kept, and then every lesson and page opens without a network'(visits) {
+  'everything can be kept, and then every lesson and page opens without a network': tagged(['slow'], async (visits) => {
     const expect = [/favicon/, /net::ERR_INTERNET_DISCONNECTED/];
     const { page, context } = await visits.visit({ ...INSPECTING, path: '', expect, serviceWorker: true });
     const offline = page.locator('[data-role=offline]');
@@ -108,7 +109,7 @@ export default {
     await page.goto(`${visits.address}#/teach`);
     await page.locator('[data-page=teach] [data-role=offline]').getByText('Everything is saved').waitFor();
     await context.setOffline(false);
-  },
+  }),
 
   async 'a lesson that is not kept says so without a network, and leads home'(visits) {
     const expect = [/favicon/, /net::ERR_/, /^failed to load/];
@@ -192,8 +193,7 @@ export default {
   },
 
   async 'an unknown address says so and leads home'(visits) {
-    for (const path of ['#/nowhere', '#/lesson/nothing', '#/lesson/', '#/lesson/constructor', '#/lesson/__proto__']) {
-      const { page } = await visits.visit({ path });
+    for await (const { page } of visits.each(['#/nowhere', '#/lesson/nothing', '#/lesson/', '#/lesson/constructor', '#/lesson/__proto__'])) {
       await page.locator('main a').first().click();
       await page.locator('.home__map').waitFor();
     }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING } from './browser.mjs';
 import { addStyle } from './lesson.mjs';
+import { tagged } from './tags.mjs';
 
 /** More stops than any page has; past these, Tab is trapped or lost. */
 const STOPS_MAX = 140;
@@ -172,7 +173,7 @@ export default {
         await lesson.page.locator(gone).waitFor({ state: 'detached' });
         // On a busy machine Yew lets frames through between its changes and what is done after them.
         const isKept = () => document.activeElement !== document.body;
-        await lesson.page.waitForFunction(isKept, null, { timeout: 3_000 }).catch(() => lost.push(`${what}, ${how}`));
+        await lesson.page.waitForFunction(isKept).catch(() => lost.push(`${what}, ${how}`));
       };
       const lesson = await visits.visit(AT_START);
       const { page } = lesson;
@@ -189,17 +190,18 @@ export default {
       await look(lesson, '.predict__options button:enabled', 'after a question was answered');
       await press(page.locator('.predict__go'));
       await look(lesson, '.predict', 'after the answer was read');
-      const broken = await visits.visit({ path: '#/lesson/raft?show=variant.vote-not-persisted' });
+      const broken = await visits.visit({ path: '#/lesson/raft?show=variant.vote-not-persisted', clock: true });
       await broken.fastest();
       await press(broken.page.locator('.banner .btn--primary'));
-      await broken.page.locator('.climax').waitFor({ timeout: 30_000 });
+      await broken.skipTo('.climax');
       await press(broken.page.locator('.climax .btn--primary'));
       await look(broken, '.climax', 'after "Go on" past a violation');
+      for (const visit of [lesson, broken]) await visit.page.close();
     }
     assert.deepEqual(lost, []);
   },
 
-  async 'dialogs keep the focus inside and give it back'(visits) {
+  'dialogs keep the focus inside and give it back': tagged(['brief'], async (visits) => {
     const lesson = await visits.visit();
     for (const name of ['Help', 'Share']) {
       const opener = await choose(lesson, 'menu', name);
@@ -216,7 +218,7 @@ export default {
       await lesson.page.locator('dialog').waitFor({ state: 'detached' });
       assert.equal((await lesson.focused()).name, opener);
     }
-  },
+  }),
 
   async 'panels take the focus and give it back, and leave the page to be used'(visits) {
     const lesson = await visits.visit();

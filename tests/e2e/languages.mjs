@@ -1,7 +1,8 @@
 // Both languages: `lang` on the document, and no English left where Chinese is asked for.
 
 import assert from 'node:assert/strict';
-import { INSPECTING } from './browser.mjs';
+import { INSPECTING, PATIENCE_MS } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 /**
  * What stays as it is in every language: names, identifiers of the algorithm, keys, units.
@@ -41,7 +42,7 @@ function english(page) {
 /** Waits until no English is left; the live region says what it has to say a moment later. */
 async function untilChinese(page) {
   let left = await english(page);
-  for (let look = 0; look < 20 && left.length > 0; look++) {
+  for (let look = 0; look * 200 < PATIENCE_MS && left.length > 0; look++) {
     await page.waitForTimeout(200);
     left = await english(page);
   }
@@ -54,12 +55,12 @@ export default {
     assert.ok((await english(page)).length > 10, 'the English page is full of them');
   },
 
-  async 'home is Chinese for those who read Chinese'(visits) {
+  'home is Chinese for those who read Chinese': tagged(['brief'], async (visits) => {
     const { page } = await visits.visit({ path: '', lang: 'zh' });
     assert.equal(await page.getAttribute('html', 'lang'), 'zh-CN');
     assert.match(await page.title(), /[\u4e00-\u9fff]/);
     assert.deepEqual(await english(page), []);
-  },
+  }),
 
   async 'the lesson, its menus, dialogs and tabs are Chinese'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, lang: 'zh' });
@@ -104,8 +105,7 @@ export default {
   },
 
   async 'refusals and unknown addresses are Chinese'(visits) {
-    for (const path of ['#/lesson/raft?run=1.AAAA', '#/lesson/raft?run=99.AAAA', '#/nowhere']) {
-      const { page } = await visits.visit({ path, lang: 'zh' });
+    for await (const { page, path } of visits.each(['#/lesson/raft?run=1.AAAA', '#/lesson/raft?run=99.AAAA', '#/nowhere'], { lang: 'zh' })) {
       assert.deepEqual(await english(page), [], path);
       assert.match(await page.locator('main').innerText(), /[\u4e00-\u9fff]/);
     }

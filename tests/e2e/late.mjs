@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { APP, LAPTOP, PHONE } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
-const FIRST = { path: 'raft/', inside: false, alive: true, serviceWorker: true, before: holdChunks };
+const FIRST = { path: 'raft/', inside: false, alive: true, before: holdChunks };
 // Links to sources lead to other sites.
 const CONTROLS = 'button, a[href]:not([href^="https:"]), input, select, summary, [role=button], [role=slider]';
 const WAITING = 'main.boot, .coming, p.quiet[role=status]:text-matches("^Loading"):visible';
@@ -80,8 +81,8 @@ async function crashLeader(lesson) {
 }
 
 export default {
-  'every control of a first visit, laptop': everyControl(LAPTOP),
-  'every control of a first visit, phone': everyControl(PHONE),
+  'every control of a first visit, laptop': tagged(['slow'], everyControl(LAPTOP)),
+  'every control of a first visit, phone': tagged(['slow'], everyControl(PHONE)),
 
   async 'the code for a hall has the link'(visits) {
     const { page } = await visits.visit(FIRST);

@@ -1,21 +1,22 @@
-// The stage at every card of every lesson, as a browser draws it: on a laptop and on a phone, in both
-// languages. `NETSPLIT_FIGURES=1` prints what was measured.
+// Whether the stage can be read at a card, as a browser draws it. walk.mjs asks this at every card of every lesson.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
 
-const LESSONS = readdirSync(new URL('../../lessons', import.meta.url));
-const SCREENS = [
-  { name: 'laptop', size: LAPTOP, letters: 14, controls: 16 },
-  { name: 'phone', size: PHONE, letters: 13, controls: 10 },
+export const SCREENS = [
+  { name: 'laptop', size: LAPTOP, isPresented: false, letters: 14, controls: 16 },
+  { name: 'phone', size: PHONE, isPresented: false, letters: 13, controls: 10 },
+  // The last row of a hall reads letters of a thirty-eighth of the screen's height. The median card must have them:
+  // a long caption takes its room from the stage.
+  { name: 'projector', size: { width: 1280, height: 720 }, isPresented: true, letters: 720 / 40, lettersMedian: 720 / 38, controls: 16 },
 ];
-const SHARE_MIN = 0.38;
 
 /** Runs in the page. */
-function measure() {
+export function measure() {
   const svg = document.querySelector('.stage__svg');
-  const box = (it) => it.getBoundingClientRect();
+  // Every pair of texts is compared, and asking the browser for a box is slow.
+  const boxes = new Map();
+  const box = (it) => boxes.get(it) ?? boxes.set(it, it.getBoundingClientRect().toJSON()).get(it);
   const isShown = (it) => it.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && box(it).width > 0;
   const all = (selector, root = svg) => [...root.querySelectorAll(selector)].filter(isShown);
   const middle = (it) => [box(it).x + box(it).width / 2, box(it).y + box(it).height / 2];
@@ -52,73 +53,31 @@ function measure() {
     pins: pins.map((it) => it.textContent),
     sentences: document.querySelectorAll('.story__step .sentences li').length,
     controls: controls.length,
+    canContinue: controls.includes(document.querySelector('.story__onward:enabled')),
+    kinds: [...new Set(texts.map((it) => it.classList[0] ?? it.parentElement.classList[0]))],
     places: JSON.stringify([box(svg), box(document.querySelector('.story__onward')).bottom, box(document.querySelector('.story__onward')).right]),
   };
 }
 
-/** What is wrong with a card, in words. */
-function flaws(seen, screen) {
+/** What is wrong with a card, in words. Only a lesson with zones has pins, and promises that no words overlap. */
+export function flaws(seen, screen, zones) {
   const numbers = Array.from({ length: seen.sentences }, (_, k) => String(k + 1));
   return [
-    ...seen.overlaps,
+    ...(zones ? seen.overlaps : []),
     seen.letters < screen.letters - 0.01 && `letters of ${seen.letters} px`,
     seen.nameless > 0 && 'a node without a noun',
     seen.controls > screen.controls && `${seen.controls} controls`,
-    (seen.sentences === 0 || String(seen.pins) !== String(numbers)) && `pins ${seen.pins} for ${seen.sentences} sentences`,
+    zones && (seen.sentences === 0 || String(seen.pins) !== String(numbers)) && `pins ${seen.pins} for ${seen.sentences} sentences`,
+    !zones && seen.pins.length > 0 && `pins ${seen.pins} without zones`,
+    !screen.isPresented && !seen.canContinue && 'Continue is out of reach',
   ].filter(Boolean);
 }
 
-const drawn = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-
-/** Measures the card that is shown on both screens, in both languages. */
-async function everyWay(page, card, rows) {
-  for (const screen of SCREENS) {
-    await page.setViewportSize({ width: screen.size.width, height: screen.size.height });
-    for (const lang of ['en', 'zh-CN']) {
-      await page.waitForSelector(`html[lang=${lang}] .story__step[data-story=${card}]`);
-      await drawn(page);
-      rows.push({ card, screen, lang, seen: await page.evaluate(measure) });
-      await page.$eval('[data-role=language]', (it) => it.click());
-    }
-  }
-  await page.waitForSelector('html[lang=en] .story__step');
-}
-
-const everyCard = (name) => async (visits) => {
-  const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: `#/lesson/${name}`, clock: true, calm: true });
-  const { page } = lesson;
-  const rows = [];
-  await lesson.unasked();
-  const stories = page.locator('.tracks button');
-  for (let story = 0; story < Math.max(1, await stories.count()); story++) {
-    if (story > 0) await stories.nth(story).evaluate((it) => it.click());
-    for (let first = true; !(await page.locator('.story__end').count()); first = false) {
-      const card = await page.evaluate(() => document.querySelector('.story__step')?.dataset.story);
-      if (card) await everyWay(page, card, rows);
-      else assert.ok(first, 'a card is shown');
-      await page.$eval('.story__onward', (it) => it.click());
-      await lesson.skipTo('[data-role=run][data-playing=false]');
-    }
-  }
-  assert.ok(rows.length >= 4 * 9, `${rows.length / 4} cards`);
-  assert.deepEqual(rows.flatMap(({ card, screen, lang, seen }) => flaws(seen, screen).map((flaw) => `${card}, ${screen.name}, ${lang}: ${flaw}`)), []);
-  for (const screen of SCREENS) {
-    const seen = rows.filter((row) => row.screen === screen).map((row) => row.seen);
-    const share = seen.map((it) => it.share).sort()[seen.length >> 1];
-    const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
-    if (process.env.NETSPLIT_FIGURES) console.log(name, screen.name, { cards: seen.length / 2, share, letters, controls });
-    assert.ok(share >= SHARE_MIN, `${screen.name}: the drawing takes ${share} of the screen`);
-    assert.equal(new Set(seen.map((it) => it.places)).size, 1, `${screen.name}: the stage and Continue stay in their places`);
-  }
-};
-
 export default {
-  ...Object.fromEntries(LESSONS.map((name) => [`every card of ${name} can be read`, everyCard(name)])),
-
   async 'small letters, a covered word and a hidden pin are noticed'(visits) {
     const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/retry', clock: true });
     await lesson.onward();
-    const found = async () => flaws(await lesson.page.evaluate(measure), SCREENS[0]).join('\n');
+    const found = async () => flaws(await lesson.page.evaluate(measure), SCREENS[0], true).join('\n');
     assert.equal(await found(), '');
     await lesson.page.evaluate(() => {
       const [one, other] = document.querySelectorAll('.node__noun');

@@ -13,6 +13,14 @@ export function addStyle(page, rules) {
   return page.evaluate(async (rules) => void document.adoptedStyleSheets.push(await new CSSStyleSheet().replace(rules)), rules);
 }
 
+/** Runs in the page: where the run stands, or `null` if that is not as wanted. */
+function standing([selector, { step_min = 0, ...wanted }]) {
+  const dataset = document.querySelector(selector)?.dataset;
+  if (!dataset) return null;
+  const status = { step: Number(dataset.step), now_us: Number(dataset.nowUs), digest: dataset.digest ?? null, playing: dataset.playing === 'true' };
+  return status.step >= step_min && Object.entries(wanted).every(([key, value]) => status[key] === value) ? status : null;
+}
+
 export class Lesson {
   constructor(page, context) {
     this.page = page;
@@ -20,31 +28,17 @@ export class Lesson {
   }
 
   /** Where the run stands: step, now_us, digest (`null` while it plays), playing. */
-  status() {
-    return this.page.$eval(RUN, ({ dataset }) => ({
-      step: Number(dataset.step),
-      now_us: Number(dataset.nowUs),
-      digest: dataset.digest ?? null,
-      playing: dataset.playing === 'true',
-    }));
+  async status() {
+    const status = await this.page.evaluate(standing, [RUN, {}]);
+    if (!status) throw new Error('The page shows no run.');
+    return status;
   }
 
   /** Waits until the run stands so. `wanted` has any of what `status` gives, and `step_min`. */
   async until(wanted) {
-    await this.page.waitForFunction(
-      ([selector, wanted]) => {
-        const { dataset } = document.querySelector(selector);
-        const is = (key, value) => wanted[key] === undefined || wanted[key] === value;
-        return (
-          is('step', Number(dataset.step)) &&
-          is('playing', dataset.playing === 'true') &&
-          is('digest', dataset.digest) &&
-          Number(dataset.step) >= (wanted.step_min ?? 0)
-        );
-      },
-      [RUN, wanted],
-    );
-    return this.status();
+    // It mostly does already, and looking costs less than waiting.
+    const now = await this.page.evaluate(standing, [RUN, wanted]);
+    return now ?? (await this.page.waitForFunction(standing, [RUN, wanted])).jsonValue();
   }
 
   /** Loads the site anew at this hash, as a new entry of the history does. It is cheaper than a visit, and keeps what is stored. */
@@ -54,15 +48,26 @@ export class Lesson {
     await this.page.waitForSelector(APP);
   }
 
+  /** Loads the site anew at this hash, as a visitor who was never here. It is cheaper than a visit. */
+  async revisit(hash) {
+    await this.page.evaluate(() => (localStorage.clear(), sessionStorage.clear()));
+    await this.reopen(hash);
+  }
+
+  /** Waits for a whole frame, from which the stage learns its size. */
+  drawn() {
+    return this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  }
+
   /** Fast-forwards by `ms`. The visit needs `clock`. */
   skip(ms) {
     return this.page.evaluate((ms) => globalThis.fastForward(() => false, ms), ms);
   }
 
   /** Fast-forwards until a CSS selector matches. The visit needs `clock`. */
-  async skipTo(selector) {
+  async skipTo(selector, most_ms = SKIP_MS_MAX) {
     const skip = ([selector, ms]) => globalThis.fastForward(() => document.querySelector(selector), ms);
-    if (!(await this.page.evaluate(skip, [selector, SKIP_MS_MAX]))) throw new Error(`${selector} did not appear.`);
+    if (!(await this.page.evaluate(skip, [selector, most_ms]))) throw new Error(`${selector} did not appear.`);
   }
 
   /** Clicks Continue or presses `key`, fast-forwards until the run stops, and returns the name of the card: `null` at the end. */

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { AT_START, INSPECTING } from './browser.mjs';
 import { netsplit, printed } from './cli.mjs';
-import { LESSONS } from './every.mjs';
+import { LESSONS } from './lessons.mjs';
+import { tagged } from './tags.mjs';
 
 /** A run with a crash in it, and its link. */
 async function shared(visits) {
@@ -19,8 +20,9 @@ async function shared(visits) {
 }
 
 /** What the page says of a link that it does not open; its start must be offered. */
-async function refusal(visits, run) {
-  const { page } = await visits.visit({ ...AT_START, path: `#/lesson/raft?run=${run}` });
+async function refusal(lesson, run) {
+  const { page } = lesson;
+  await lesson.revisit(`#/lesson/raft?run=${run}`);
   const alert = page.getByRole('alert');
   const words = await alert.innerText();
   await alert.getByRole('link').click();
@@ -44,7 +46,7 @@ export default {
     }
   },
 
-  async 'a friend gets the same run, and can play it from its start'(visits) {
+  'a friend gets the same run, and can play it from its start': tagged(['firefox'], async (visits) => {
     const { status, link } = await shared(visits);
     assert.equal(link.digest, status.digest, 'the dialog shows the digest of the moment');
     const friend = await visits.visit({ path: link.hash });
@@ -58,7 +60,7 @@ export default {
     await timeline.press('Home');
     for (let step = 0; step < status.step; step++) await timeline.press('ArrowRight');
     assert.equal((await friend.status()).digest, status.digest, 'played again, it is the same');
-  },
+  }),
 
   async 'whoever shares a run can say something, which is shown as theirs'(visits) {
     const { lesson, status } = await shared(visits);
@@ -99,16 +101,16 @@ export default {
     }
   },
 
-  async 'the command line has the same digest for the same link'(visits) {
+  'the command line has the same digest for the same link': tagged(['brief'], async (visits) => {
     const { status, link } = await shared(visits);
     const { json } = netsplit('run', 'raft', '--link', link.address);
     assert.equal(json.digest, status.digest);
     assert.equal(json.now_us, status.now_us);
-  },
+  }),
 
-  async 'every lesson has the digest of the command line'(visits) {
+  'every lesson has the digest of the command line': tagged(['firefox'], async (visits) => {
     const { page } = await visits.visit(AT_START);
-    for (const name of LESSONS) {
+    for (const { id: name } of LESSONS) {
       const stored = await (await fetch(new URL(`text/${name}.runs.txt`, visits.address))).text();
       for (const line of stored.split('\n').filter((line) => line.startsWith('variant.')).slice(0, 2)) {
         const { link, digest } = netsplit('run', name, '--link', line.split(' ')[1]).json;
@@ -117,7 +119,7 @@ export default {
       }
       assert.ok(page.url().includes(`${name}?run=`), `${name} has a run to compare`);
     }
-  },
+  }),
 
   async 'the copy button copies the link'(visits) {
     const { lesson, link } = await shared(visits);
@@ -129,7 +131,7 @@ export default {
     assert.equal(await lesson.page.evaluate(() => navigator.clipboard.readText()), link.address);
   },
 
-  async 'a solved task is handed in as a link, which the command line grades'(visits) {
+  'a solved task is handed in as a link, which the command line grades': tagged(['firefox'], async (visits) => {
     const lesson = await visits.visit(AT_START);
     await lesson.unasked();
     const leader = await lesson.toLeader();
@@ -153,27 +155,27 @@ export default {
     const [ada, bob] = netsplit('grade', file).json.submissions;
     assert.deepEqual([ada.solved, bob.solved], [true, false]);
     assert.match(ada.faults, /crash 1/);
-  },
+  }),
 
-  async 'damaged and truncated links say so and offer the start'(visits) {
-    const { link } = await shared(visits);
+  'damaged and truncated links say so and offer the start': tagged(['firefox'], async (visits) => {
+    const { lesson, link } = await shared(visits);
     const run = link.hash.split('run=')[1];
     const other = run.at(-9) === 'A' ? 'B' : 'A';
     const changed = run.slice(0, -9) + other + run.slice(-8);
     for (const bad of [changed, run.slice(0, run.length / 2), 'nonsense', '1.', `${run}%20%00`]) {
-      assert.match(await refusal(visits, bad), /damaged: characters are missing or changed/, bad);
+      assert.match(await refusal(lesson, bad), /damaged: characters are missing or changed/, bad);
     }
-  },
+  }),
 
   async 'a link of another engine names both versions'(visits) {
-    const { link } = await shared(visits);
+    const { lesson, link } = await shared(visits);
     const [version, body] = link.hash.split('run=')[1].split('.');
-    const words = await refusal(visits, `${Number(version) + 41}.${body}`);
+    const words = await refusal(lesson, `${Number(version) + 41}.${body}`);
     assert.match(words, new RegExp(`engine version ${Number(version) + 41}\\. In this version, ${version},`));
   },
 
   async 'a link that is too long says so'(visits) {
-    assert.match(await refusal(visits, `1.${'A'.repeat(20_000)}`), /longer than any this page makes/);
+    assert.match(await refusal(await visits.visit(AT_START), `1.${'A'.repeat(20_000)}`), /longer than any this page makes/);
   },
 
   async 'a violated property of a shared run is red in Checks and on the timeline'(visits) {

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { solve } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
-import { AT_START, INSPECTING, NO_WORKER, PHONE } from './browser.mjs';
+import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { tagged } from './tags.mjs';
 const PAGES = ['#/tasks', '#/teach', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
 const BESIDE = ['#/?lessons', '#/broken/famous', '#/broken', '#/teach'];
 const COURSE = 'l=retry;raft:two-terms:vote-not-persisted&title=Week%203&lang=en&v=1';
@@ -408,8 +409,7 @@ export default {
   async 'the bar, the tab Reading and help lead to them, on a phone too'(visits) {
     const hrefs = (links) => links.evaluateAll((all) => all.map((it) => it.getAttribute('href')));
     for (const screen of [{}, PHONE]) {
-      for (const path of ['', '#/tasks', '#/broken/raft', '#/nowhere']) {
-        const { page } = await visits.visit({ ...INSPECTING, ...screen, path });
+      for await (const { page } of visits.each(['', '#/tasks', '#/broken/raft', '#/nowhere'], { ...INSPECTING, ...screen })) {
         const links = page.locator('.bar__pages a');
         assert.deepEqual(await hrefs(links), BESIDE);
         if (screen.touch) {
@@ -431,20 +431,18 @@ export default {
     await shown(lesson.page, 'teach');
   },
 
-  async 'they can be read by everybody, in both languages and themes'(visits) {
+  'they can be read by everybody, in both languages and themes': tagged(['slow'], async (visits) => {
     for (const [lang, theme] of [['en', 'light'], ['zh', 'dark']]) {
-      for (const path of PAGES) {
-        const { page } = await visits.visit({ ...NO_WORKER, path, lang, theme });
+      for await (const { page, path } of visits.each(PAGES, { lang, theme })) {
         await shown(page, path.match(/\w+/)[0]);
         assert.deepEqual(await findings(page), [], `${path}, ${lang}`);
       }
     }
-  },
+  }),
 
   async 'they fit a phone, and can be touched'(visits) {
     for (const lang of ['en', 'zh']) {
-      for (const path of PAGES) {
-        const { page } = await visits.visit({ ...NO_WORKER, ...PHONE, path, lang });
+      for await (const { page, path } of visits.each(PAGES, { ...PHONE, lang })) {
         await shown(page, path.match(/\w+/)[0]);
         assert.ok((await overflow(page)) <= 0, `${lang}: ${path} is wider than the screen`);
         const small = await page.locator('.beside .btn, .beside .check, .beside nav a').evaluateAll((all) =>

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING, PHONE } from './browser.mjs';
 import { addStyle } from './lesson.mjs';
+import { tagged } from './tags.mjs';
 
 /** The least width and height of what is meant to be touched, in CSS pixels. */
 const TARGET_PX = 44;
@@ -137,7 +138,7 @@ export default {
     assert.deepEqual(await tooSmall(lesson.page, '.menu button:not([type=submit])'), []);
   },
 
-  async 'menus open by touch, lie on the screen, and work'(visits) {
+  'menus open by touch, lie on the screen, and work': tagged(['brief'], async (visits) => {
     const lesson = await visits.visit({ ...AT_START, ...PHONE });
     const leader = await lesson.toLeader();
     await lesson.thing(leader.id).tap();
@@ -152,7 +153,7 @@ export default {
     await lesson.until({ playing: true });
     await lesson.press('Pause');
     await lesson.until({ playing: false });
-  },
+  }),
 
   async 'a partition by dialog fits the screen'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, ...PHONE });

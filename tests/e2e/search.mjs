@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { INSPECTING } from './browser.mjs';
 import { netsplit } from './cli.mjs';
+import { tagged } from './tags.mjs';
 
 const SPLIT = join(import.meta.dirname, '../../lessons/transactions/scripts/split.txt');
 
@@ -121,7 +122,7 @@ export default {
     assert.equal((await friend.status()).digest, digest);
   },
 
-  async 'the smallest run from the start opens, and is as broken'(visits) {
+  'the smallest run from the start opens, and is as broken': tagged(['firefox'], async (visits) => {
     const lesson = await visits.visit(INSPECTING);
     const { page } = lesson;
     await page.getByRole('tab', { name: 'Tasks' }).click();
@@ -137,7 +138,7 @@ export default {
     await page.locator('.banner').waitFor({ state: 'attached' });
     await page.locator('#tab-checks').click();
     await page.locator('.check-row--bad').first().waitFor();
-  },
+  }),
 
   async 'where nothing is found it says how much was tried'(visits) {
     const { page } = await opened(visits);

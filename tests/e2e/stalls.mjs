@@ -23,7 +23,7 @@ const site = await serve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, 
 const browser = await launch();
 const rows = {};
 for (const link of [FLOOD, slowLinks(), ...process.argv.slice(2)]) {
-  const { page, context } = await new Visits(browser, site.address).visit({ ...AT_START, before: observe });
+  const { page, context } = await new Visits(browser, site.address).visit({ ...AT_START, before: observe, smooth: true });
   rows[link.slice(0, 32)] = {
     open_ms: await longest(page, async () => {
       await page.evaluate((hash) => (location.hash = hash), link);

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, INSPECTING } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 const CARD = '.story__step[data-story]';
 
@@ -122,8 +123,8 @@ export default {
     await page.waitForFunction(() => document.querySelector('.story__step')?.dataset.story === 'boot');
   },
 
-  async 'the keys of a clicker drive it in Chinese on a phone, and go back'(visits) {
-    const path = '#/lesson/voting';
+  'the keys of a clicker drive it in Chinese on a phone, and go back': tagged(['brief'], async (visits) => {
+    const path = '#/lesson/raft';
     const lesson = await visits.visit({ ...AT_START, path, lang: 'zh', width: 390, height: 844, touch: true, clock: true });
     const { page } = lesson;
     await lesson.unasked();
@@ -137,7 +138,7 @@ export default {
     assert.equal(await lesson.onward('Space'), second);
     assert.equal((await lesson.status()).digest, digest, 'what was known is played again');
     assert.equal(await page.locator('.branches button').count(), 0, 'and nothing branched');
-  },
+  }),
 
   async 'a question raised by an act stops the run, and stays'(visits) {
     const lesson = await visits.visit({ ...AT_START, clock: true });
@@ -249,7 +250,7 @@ export default {
   async 'when a property breaks time stops, and the stage says what happened'(visits) {
     for (const lang of ['en', 'zh']) {
       const path = '#/lesson/raft?show=variant.vote-not-persisted';
-      const lesson = await visits.visit({ ...AT_START, path, lang });
+      const lesson = await visits.visit({ ...AT_START, path, lang, clock: true });
       const { page } = lesson;
       const tag = page.locator('.on-purpose');
       assert.match(await tag.innerText(), lang === 'en' ? /Broken on purpose: / : /故意出错：/);
@@ -257,7 +258,7 @@ export default {
       await lesson.fastest();
       await page.locator('.banner .btn--primary').click();
       const climax = page.locator('.climax');
-      await climax.waitFor({ timeout: 30_000 });
+      await lesson.skipTo('.climax');
       const { step } = await lesson.until({ playing: false });
       assert.match(await climax.innerText(), /S\d/, 'it names who did it');
       assert.ok((await page.locator('.node--guilty').count()) > 0, 'who did it is ringed');
@@ -266,13 +267,14 @@ export default {
       await climax.getByRole('button').nth(1).click();
       await climax.waitFor({ state: 'detached' });
       await page.locator('.transport__play').click();
-      await climax.waitFor({ timeout: 30_000 });
+      await lesson.skipTo('.climax');
       assert.equal((await lesson.until({ playing: false })).step, step);
       await climax.getByRole('button').first().click();
       await page.locator('.why').waitFor();
       await climax.locator('.btn--primary').click();
       await climax.waitFor({ state: 'detached' });
       await lesson.until({ playing: true });
+      await page.close();
     }
   },
 

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
+import { tagged } from './tags.mjs';
 
 const TESTS = join(import.meta.dirname, '../../crates/workshop/tests');
 const ELECTION = await readFile(join(TESTS, 'solutions/election/reference.py'), 'utf8');
@@ -51,14 +52,15 @@ async function sharedAddress(page) {
 }
 
 export default {
-  async 'a wrong election has its failure played, is mended and passes'(visits) {
-    const { page } = await open(visits, 'task=election');
+  'a wrong election has its failure played, is mended and passes': tagged(['slow'], async (visits) => {
+    const lesson = await open(visits, 'task=election', { clock: true });
+    const { page } = lesson;
     await type(page, WRONG);
     await role(page, 'check').click();
     await verdict(page, /Run \d+: Two leaders in one term/, CHECK_MS);
     await verdict(page, /S\d and S\d both lead term \d+/);
     await page.locator('[data-role=run][data-playing=true]').waitFor();
-    await page.locator('.stage--broken').waitFor({ timeout: 60_000 });
+    await lesson.skipTo('.stage--broken', 60_000);
     assert.match(await page.locator('.cm-content').innerText(), /on_message/, 'the handler that ran is in sight');
     await role(page, 'why').click();
     await page.locator('.why').getByText(/vote\(term=\d+\)/).first().waitFor();
@@ -71,9 +73,9 @@ export default {
     await verdict(page, 'No failure in 500 runs', CHECK_MS);
     await page.evaluate(() => (location.hash = '#/lesson/workshop'));
     assert.match(await page.locator('li:has(.workshop__passed)').innerText(), /Elect a leader/);
-  },
+  }),
 
-  async 'every assignment has the digest that it has natively'(visits) {
+  'every assignment has the digest that it has natively': tagged(['firefox'], async (visits) => {
     const rows = (await readFile(join(TESTS, 'digests.txt'), 'utf8')).trim().split('\n').map((line) => line.split(' '));
     assert.equal(rows.length, 10);
     const { page } = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/workshop' });
@@ -81,7 +83,7 @@ export default {
       await page.evaluate((link) => (location.hash = `#/lesson/workshop?run=${link}`), link);
       await page.locator(`[data-role=run][data-digest="${digest}"]`).waitFor().catch(() => assert.fail(`${id} has another digest`));
     }
-  },
+  }),
 
   async 'errors and runaways name their line, and what is printed stays text'(visits) {
     const { page } = await open(visits, 'task=exactly-once', { lang: 'zh' });
@@ -131,7 +133,7 @@ export default {
   },
 
   async 'a crash by hand is tried again after an edit'(visits) {
-    const lesson = await open(visits, 'task=unique-ids', { calm: true });
+    const lesson = await open(visits, 'task=unique-ids', { calm: true, clock: true });
     const { page } = lesson;
     const next = page.getByRole('button', { name: 'Step', exact: true });
     while ((await page.locator('.stage').getByText(/id → \d/).count()) < 2) await next.click();
@@ -141,7 +143,8 @@ export default {
     }
     await page.locator('.transport__pace').selectOption({ index: 2 });
     await page.locator('.transport__play').click();
-    await verdict(page, 'An id was given out twice', 60_000);
+    await lesson.skipTo('.stage--broken', 60_000);
+    await verdict(page, 'An id was given out twice');
     await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
     await role(page, 'try-again').click();
     await verdict(page, 'survives that failure');

@@ -1,0 +1,73 @@
+// Which tests there are, and which of them run. A file, tag or word that leads to no test is an error.
+
+import { readFile, readdir } from 'node:fs/promises';
+import { TAGS } from './tags.mjs';
+
+/** The lessons that always get the thorough set: the first, the most used and the largest. */
+const THOROUGH = ['retry', 'raft', 'voting'];
+
+/** The tags with which a test starts early. Most tests of a lesson are longer than the others. */
+const isLong = (tag) => tag === 'slow' || tag === 'firefox' || tag.startsWith('lesson:');
+
+/**
+ * The topics among `sources`, which maps the names of files to their text. A topic has a default export. Every other
+ * file is imported by one, or is a program whose comment shows its command.
+ */
+export function topicsIn(sources) {
+  const files = Object.keys(sources).sort();
+  const isTopic = (file) => /^export default /m.test(sources[file]);
+  const isProgram = (file) => sources[file].includes(`node tests/e2e/${file}`);
+  const isImported = (file) => files.some((other) => sources[other].includes(` from './${file}';`));
+  const idle = files.filter((file) => !isTopic(file) && !isProgram(file) && !isImported(file));
+  if (idle.length > 0) throw new Error(`Nothing runs ${idle.join(', ')}. A topic gives its tests with \`export default\`.`);
+  return files.filter(isTopic);
+}
+
+/** The tests of one topic, each with `name`, `run` and `tags`. Here the tag `firefox` marks the run in Firefox. */
+export function testsOf(topic, exported) {
+  if (Object.keys(exported).length === 0) throw new Error(`The topic ${topic} has no test.`);
+  return Object.entries(exported).flatMap(([title, run]) => {
+    const [name, given] = [`${topic}: ${title}`, run.tags ?? []];
+    const unknown = given.find((tag) => !Object.hasOwn(TAGS, tag) && !tag.startsWith('lesson:'));
+    if (unknown) throw new Error(`"${name}" has the unknown tag ${unknown}: see tests/e2e/tags.mjs.`);
+    const tags = given.filter((tag) => !tag.startsWith('firefox'));
+    const inChromium = { name, run, tags };
+    const inFirefox = { name: `Firefox: ${name}`, run, tags: [...tags.filter((tag) => tag !== 'brief'), 'firefox'] };
+    if (given.includes('firefox-only')) return [inFirefox];
+    return given.includes('firefox') ? [inChromium, inFirefox] : [inChromium];
+  });
+}
+
+/** Every test of every topic in this folder. */
+export async function allTests() {
+  const at = (file) => new URL(file, import.meta.url);
+  const files = (await readdir(at('.'), { recursive: true })).filter((file) => /\.[cm]?js$/.test(file));
+  const sources = await Promise.all(files.map(async (file) => [file, await readFile(at(file), 'utf8')]));
+  const ofTopic = async (file) => testsOf(file.replace(/\.\w+$/, ''), (await import(at(file))).default);
+  return (await Promise.all(topicsIn(Object.fromEntries(sources)).map(ofTopic))).flat();
+}
+
+/**
+ * The tests to run, the long ones first. They have all of `tags`, are of one of `lessons`, and have one of `words` in
+ * their names; an empty list leaves nothing out. With `isThorough` every lesson gets the thorough set.
+ */
+export function select(all, { tags = [], lessons = [], words = [], isThorough = false }, thorough = THOROUGH) {
+  const known = new Set(all.flatMap((test) => test.tags));
+  // The brief pass also runs on a build with few lessons.
+  const named = tags.includes('brief') ? lessons : [...lessons, ...thorough];
+  const unknown = [...tags, ...named.map((id) => `lesson:${id}`)].find((tag) => !known.has(tag));
+  if (unknown) throw new Error(`No test has the tag ${unknown}. There are: ${[...known].sort().join(', ')}.`);
+
+  const isOf = (test, id) => test.tags.includes(`lesson:${id}`);
+  const isNamed = (test, word) => test.name.includes(word);
+  const tests = all
+    .filter((test) => isThorough || !test.tags.includes('thorough') || thorough.some((id) => isOf(test, id)))
+    .filter((test) => tags.every((tag) => test.tags.includes(tag)))
+    .filter((test) => lessons.length === 0 || lessons.some((id) => isOf(test, id)))
+    .filter((test) => words.length === 0 || words.some((word) => isNamed(test, word)));
+
+  const inVain = words.find((word) => !tests.some((test) => isNamed(test, word))) ?? lessons.find((id) => !tests.some((test) => isOf(test, id)));
+  if (inVain !== undefined) throw new Error(`"${inVain}" selects no test.`);
+  if (tests.length === 0) throw new Error('These options select no test.');
+  return tests.toSorted((a, b) => b.tags.some(isLong) - a.tags.some(isLong));
+}

@@ -1,0 +1,51 @@
+// The runner's choice of tests: nothing is left out unnoticed.
+
+import assert from 'node:assert/strict';
+import { select, testsOf, topicsIn } from './select.mjs';
+import { tagged } from './tags.mjs';
+
+const test = (...tags) => tagged(tags, () => {});
+
+const ALL = testsOf('t', {
+  plain: test(),
+  short: test('brief', 'firefox'),
+  'a story': test('lesson:a'),
+  'a deep': test('lesson:a', 'thorough', 'firefox-only'),
+  'b story': test('lesson:b'),
+  'b deep': test('lesson:b', 'thorough'),
+});
+
+const chosen = (wish) => select(ALL, wish, ['a']).map(({ name }) => name);
+
+export default {
+  'tags, lessons and words choose tests, and the long ones come first'() {
+    assert.deepEqual(chosen({}), ['Firefox: t: short', 't: a story', 'Firefox: t: a deep', 't: b story', 't: plain', 't: short']);
+    assert.deepEqual(chosen({ tags: ['brief'] }), ['t: short']);
+    assert.equal(select(ALL, { tags: ['brief'] }, ['absent']).length, 1);
+    assert.deepEqual(chosen({ tags: ['firefox'] }), ['Firefox: t: short', 'Firefox: t: a deep']);
+    assert.deepEqual(chosen({ lessons: ['b'] }), ['t: b story']);
+    assert.deepEqual(chosen({ lessons: ['b'], isThorough: true }), ['t: b story', 't: b deep']);
+    assert.deepEqual(chosen({ words: ['plain', 'b st'] }), ['t: b story', 't: plain']);
+  },
+
+  'an unknown tag, lesson or word, and a choice of nothing, are errors'() {
+    assert.throws(() => testsOf('t', { one: test('breif') }), /unknown tag breif/);
+    assert.throws(() => chosen({ tags: ['breif'] }), /No test has the tag breif/);
+    assert.throws(() => chosen({ lessons: ['c'] }), /No test has the tag lesson:c/);
+    assert.throws(() => select(ALL, {}, ['gone']), /No test has the tag lesson:gone/);
+    assert.throws(() => chosen({ words: ['plain', 'gone'] }), /"gone" selects no test/);
+    assert.throws(() => chosen({ tags: ['firefox'], lessons: ['a', 'b'] }), /"b" selects no test/);
+    assert.throws(() => chosen({ tags: ['brief', 'firefox'] }), /select no test/);
+  },
+
+  'a file that nothing runs, and a topic without tests, are errors'() {
+    const sources = {
+      'topic.mjs': "import { help } from './helper.mjs';\nexport default {};",
+      'helper.mjs': 'export function help() {}',
+      'program.mjs': '// node tests/e2e/program.mjs',
+    };
+    assert.deepEqual(topicsIn(sources), ['topic.mjs']);
+    assert.throws(() => topicsIn({ ...sources, 'lost.mjs': 'export const tests = {};' }), /Nothing runs lost\.mjs/);
+    assert.throws(() => testsOf('topic', {}), /has no test/);
+  },
+};

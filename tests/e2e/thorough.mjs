@@ -1,0 +1,85 @@
+// What the two tests of every.mjs sample, in full: each skin, both projectors, every rule, a finger, and Firefox.
+// These run for the lessons of THOROUGH in select.mjs, and with --thorough for any lesson.
+
+import assert from 'node:assert/strict';
+import { findings } from './access.mjs';
+import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { buildRules } from './build.mjs';
+import { eachStory } from './cards.mjs';
+import { eachTab, fromMapAndBack, step } from './every.mjs';
+import { forEachLesson } from './lessons.mjs';
+import { letters } from './letters.mjs';
+import { tagged } from './tags.mjs';
+
+/** The lessons that trunk's build always holds. */
+const IN_EVERY_BUILD = ['retry', 'raft'];
+const PROJECTORS = [[1280, 720], [1920, 1080]];
+
+/** Runs axe on the whole page once, and then on each panel that was closed. */
+async function checkTabs(visits, lesson, skin) {
+  const visit = await visits.visit({ ...INSPECTING, ...skin, path: `#/lesson/${lesson.id}`, clock: true });
+  const { page } = visit;
+  await step(visit, 40);
+  await page.locator('.inspector [role=tabpanel]').first().waitFor();
+  assert.deepEqual(await findings(page), []);
+  await eachTab(visit, lesson, async (tab, panel) => {
+    if (tab !== 'tab-state') assert.deepEqual(await findings(page, panel), [], tab);
+  });
+  return visit;
+}
+
+/** Steps through the first moments in presenter mode. The walk measures only where a card stops the run. */
+async function checkHall(visits, { id }) {
+  const path = `#/lesson/${id}`;
+  let visit;
+  for (const [width, height] of PROJECTORS) {
+    await visit?.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
+    await visit?.page.setViewportSize({ width, height });
+    await visit?.reopen(path);
+    visit ??= await visits.visit({ path, width, height });
+    await visit.page.keyboard.press('p');
+    await visit.page.locator('.hall__caption').waitFor();
+    await visit.drawn();
+    const kinds = new Set();
+    for (let press = 0; press < 25; press++) {
+      const written = await letters(visit.page);
+      assert.deepEqual(written.filter(({ px }) => px < height / 38), [], `a thirty-eighth of ${height} is ${height / 38}`);
+      for (const { kind } of written) kinds.add(kind);
+      await visit.page.keyboard.press('ArrowRight');
+    }
+    for (const kind of ['node__noun', 'message__words']) assert.ok(kinds.has(kind), `${kind} was seen`);
+  }
+}
+
+export default forEachLesson(['thorough'], (lesson) => ({
+  'Continue alone leads through it, in English': tagged(['firefox-only'], (visits) => eachStory(visits, lesson.id, 'en')),
+
+  'Continue alone leads through it, in Chinese on a phone': (visits) => eachStory(visits, lesson.id, 'zh'),
+
+  'the map leads to it and back, and its link replays': tagged(IN_EVERY_BUILD.includes(lesson.id) ? ['brief'] : [], async (visits) => {
+    await fromMapAndBack(await visits.visit({ ...AT_START, path: '', clock: true }), lesson.id, 20);
+  }),
+
+  async 'its tabs, in English and light; a friend gets the same run'(visits) {
+    const visit = await checkTabs(visits, lesson, { lang: 'en', theme: 'light' });
+    await visit.lookInside();
+    assert.ok((await step(visit, 60)) > 0);
+    const { hash, digest } = await visit.share();
+    const friend = await visits.visit({ ...AT_START, path: hash });
+    await friend.page.locator('.banner').waitFor();
+    await friend.until({ digest });
+  },
+
+  'its tabs, in Chinese and dark': (visits) => checkTabs(visits, lesson, { lang: 'zh', theme: 'dark' }),
+
+  'the last row of a hall can read its stage': (visits) => checkHall(visits, lesson),
+
+  // every.mjs builds the first rule.
+  ...(lesson.rules.length > 1 && {
+    async 'the right lines of its other rules hold, on a phone and in Chinese'(visits) {
+      const visit = await visits.visit({ ...AT_START, ...PHONE, lang: 'zh', path: `#/lesson/${lesson.id}` });
+      await buildRules(visit, lesson.rules.slice(1));
+      assert.deepEqual(await findings(visit.page), []);
+    },
+  }),
+}));

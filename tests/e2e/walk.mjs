@@ -1,0 +1,127 @@
+// One walk through the stories of a lesson. Every card is measured on a laptop, a phone and a projector, in both
+// languages. Each story is then replayed for its reading time. `NETSPLIT_FIGURES=1` prints what was measured.
+
+import assert from 'node:assert/strict';
+import { LAPTOP } from './browser.mjs';
+import { assertReadable, replay } from './cards.mjs';
+import { SCREENS, flaws, measure } from './legible.mjs';
+
+/** How much of the screen the drawing takes at the median card, if the lesson has zones. */
+const SHARE_MIN = 0.38;
+/** The longest that one press of Continue may play. */
+const PRESS_MS_MAX = 35_000;
+
+/** A window on the full screen cannot be resized. */
+const PREPARE = `globalThis.measure = ${measure}; Element.prototype.requestFullscreen = async () => {};`;
+
+/** Runs in the page: measures the card on this screen in the page's language, and then in the other one. */
+async function inBothLanguages({ size, isPresented }) {
+  const root = document.documentElement;
+  const until = async (what, isThere) => {
+    if (!(await globalThis.fastForward(isThere, 5_000))) throw new Error(`${what} did not come.`);
+  };
+  if (root.classList.contains('presenter') !== isPresented) {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'p', bubbles: true, cancelable: true }));
+    await until('The other mode', () => Boolean(document.querySelector('.hall__caption')) === isPresented);
+  }
+  // The stage learns its size from a frame.
+  const stage = document.querySelector('.stage__svg');
+  for (let isResized = false; !isResized; ) {
+    isResized = innerWidth === size.width && innerHeight === size.height;
+    await new Promise((drawn) => {
+      const observer = new ResizeObserver(() => drawn(observer.disconnect()));
+      observer.observe(stage.parentElement);
+    });
+  }
+  await globalThis.settled();
+  const first = { lang: root.lang, ...globalThis.measure() };
+  document.querySelector('[data-role=language]').click();
+  await until('The other language', () => root.lang !== first.lang && document.querySelector('.story__step'));
+  return [first, { lang: root.lang, ...globalThis.measure() }];
+}
+
+/** Runs in the page: presses Continue if it is to, and says where the story then stands. */
+async function standing({ isPressed, most_ms }) {
+  const find = (selector) => document.querySelector(selector);
+  if (isPressed) find('.story__onward').click();
+  if (!(await globalThis.fastForward(() => find('[data-role=run][data-playing=false]'), most_ms))) throw new Error('The run did not stop.');
+  return {
+    id: find('.story__step')?.dataset.story,
+    dots: document.querySelectorAll('.story__dot--reached').length,
+    step: Number(find('[data-role=run]').dataset.step),
+    isOver: Boolean(find('.story__end')),
+  };
+}
+
+/** A visit that goes from screen to screen. */
+class Walk {
+  /** What was measured: `card`, `screen`, `zones` and `seen`. */
+  rows = [];
+  /** Each card begins on the screen of the last one. That saves a resize, and has Continue pressed on each in turn. */
+  screens = [...SCREENS];
+
+  constructor(page) {
+    this.page = page;
+  }
+
+  async measureCard(card, zones) {
+    for (const screen of this.screens) {
+      const { width, height } = screen.size;
+      if (screen !== this.screens[0]) await this.page.setViewportSize({ width, height });
+      for (const seen of await this.page.evaluate(inBothLanguages, screen)) this.rows.push({ card, screen, zones, seen });
+    }
+    this.screens.unshift(this.screens.pop());
+  }
+
+  /** Presses Continue from the start of a story to its end. Each press must lead to the next card that it declares. */
+  async story({ cards, zones }, isAlive) {
+    const stand = (isPressed) => this.page.evaluate(standing, { isPressed, most_ms: PRESS_MS_MAX });
+    let here = isAlive ? {} : await stand(false);
+    for (const [place, card] of cards.entries()) {
+      // A story that was chosen may stand at its first card already.
+      if (place > 0 || !here.id) here = await stand(true);
+      assert.deepEqual([here.id, here.dots], [card, place + 1], `Continue did not lead to ${card}, but to ${here.id}`);
+      await this.measureCard(card, zones);
+    }
+    assert.ok((await stand(true)).isOver, `the story does not end after ${here.id}`);
+    return here;
+  }
+}
+
+function assertLegible(id, rows) {
+  const told = ({ card, screen, zones, seen }) => flaws(seen, screen, zones).map((flaw) => `${card}, ${screen.name}, ${seen.lang}: ${flaw}`);
+  assert.deepEqual(rows.flatMap(told), []);
+  for (const screen of SCREENS) {
+    const own = rows.filter((row) => row.screen === screen);
+    const seen = own.map((row) => row.seen);
+    const median = (key) => seen.map((it) => it[key]).sort((a, b) => a - b)[seen.length >> 1];
+    const share = median('share');
+    const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
+    if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { cards: seen.length / 2, share, letters, controls });
+    if (own.every((row) => row.zones)) assert.ok(share >= SHARE_MIN, `${screen.name}: the drawing takes ${share} of the screen`);
+    assert.ok(median('letters') >= (screen.lettersMedian ?? 0), `${screen.name}: the median card has letters of ${median('letters')} px`);
+    // On a projector a long caption takes its room from the stage.
+    if (!screen.isPresented) assert.equal(new Set(seen.map((it) => it.places)).size, 1, `${screen.name}: the stage and Continue stay in their places`);
+    for (const kind of ['node__noun', 'message__words']) assert.ok(seen.some((it) => it.kinds.includes(kind)), `${screen.name}: no ${kind} was seen`);
+  }
+}
+
+/** Walks every story of a lesson, in one visit. */
+export async function walkStories(visits, { id, stories }) {
+  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${id}`, clock: true, calm: true, before: PREPARE });
+  const { page } = lesson;
+  await lesson.unasked();
+  await page.locator('.story__onward').waitFor();
+  const choices = page.locator('.tracks button');
+  assert.equal(Math.max(1, await choices.count()), stories.length, 'the page offers every story');
+  const walk = new Walk(page);
+  for (const [place, story] of stories.entries()) {
+    if (place > 0) await choices.nth(place).evaluate((it) => it.click());
+    const last = await walk.story(story, place === 0);
+    assertReadable(await page.evaluate(replay, last));
+    await lesson.pause();
+    // Free play has more controls than a story, and lasts until Continue is pressed.
+    await page.evaluate(standing, { isPressed: true, most_ms: PRESS_MS_MAX });
+  }
+  assertLegible(id, walk.rows);
+}
