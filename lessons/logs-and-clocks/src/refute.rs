@@ -7,9 +7,9 @@ use super::view::collected;
 use crate::protocol::{Clocks, Entry, Event, PAYMENT};
 use engine::checks::Monitor;
 use engine::i18n::Text;
-use engine::sim::{Record, World};
+use engine::sim::{Micros, Record, World};
 use kit::session::Refutation;
-use kit::{mistake, seen};
+use kit::{mistake, remember, seen};
 
 /// Whether any entry has this relation to a newly collected one.
 fn relates(
@@ -25,16 +25,27 @@ fn relates(
     })
 }
 
-/// An entry comes after one that it led to.
-fn cause_came_late() -> impl Monitor<Clocks> {
-    let text = Text::new(
-        "L gets the entry of a payer after that of the receiver",
-        "L 先得到收款方的日志，后得到付款方的日志",
-    );
-    seen::<Clocks>(text, |world, records| {
-        relates(world, records, |entry, newest| {
-            entry.causes().any(|cause| newest.is(cause))
-        })
+/// Far longer than two copies are apart by chance.
+const LATE: Micros = Micros::from_ms(200);
+
+/// An entry comes long after one that it led to. Remembers when L got the entry before.
+fn cause_came_late(
+    collected_at: &mut Micros,
+    world: &World<Clocks>,
+    records: &[Record<Clocks>],
+) -> Option<Text> {
+    let is_late = world.now() - *collected_at >= LATE;
+    if has_collected(records) {
+        *collected_at = world.now();
+    }
+    let is_cause = relates(world, records, |entry, newest| {
+        entry.causes().any(|cause| newest.is(cause))
+    });
+    (is_late && is_cause).then(|| {
+        Text::new(
+            "L gets the entry of a payer after that of the receiver",
+            "L 先得到收款方的日志，后得到付款方的日志",
+        )
     })
 }
 
@@ -90,7 +101,7 @@ pub fn refutations() -> Vec<Refutation<Clocks>> {
         mistake!("sort-by-time", "sort-by-time", [], time_travel()),
         mistake!("smaller-is-earlier", "apart", [], apart()),
         mistake!("same-time", "same-time", [], seconds_apart()),
-        mistake!("first-come", "first-come", [], cause_came_late()),
+        mistake!("first-come", "first-come", [], remember(cause_came_late)),
         mistake!("not-in-log", "hole", [], hole()),
         mistake!("own-harm", "own-harm", ["mode" = "hybrid", "variant" = "believes-all"], carried(HOUR_US / 2)),
         mistake!("same-moment", "same-moment", ["mode" = "backup"], too_much(PAYMENT)),

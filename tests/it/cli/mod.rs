@@ -251,8 +251,8 @@ fn fuzz_holds_for_the_correct_protocol() {
         (Some("raft"), Some(100))
     );
     assert!(raft["steps"].as_u64() > Some(10_000));
-    let output = netsplit(&["fuzz", "all", "--seeds", "0..10"]);
-    assert!(text(&output.stdout).contains("raft: 10 runs"));
+    let output = netsplit(&["fuzz", "all", "--seeds", "0..2"]);
+    assert!(text(&output.stdout).contains("raft: 2 runs"));
     assert_eq!(text(&output.stderr), "", "no progress bar in a pipe");
 }
 

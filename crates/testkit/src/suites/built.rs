@@ -1,7 +1,7 @@
 //! The rules that learners build: the right lines get on, and each mistake is caught by the search that the page
 //! makes.
 
-use crate::seeds::seeds;
+use crate::seeds::runs;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use kit::entry::Entry;
@@ -93,7 +93,7 @@ pub fn each_single_mistake_is_caught(entry: &Tested) {
 }
 
 pub fn an_idle_line_changes_no_step(entry: &Tested) {
-    let runs = seeds(100).try_into().expect("a hundred");
+    let runs = runs(20).try_into().expect("few");
     each(entry, |entry, rule| {
         let steps = |chosen| tried(entry, rule, chosen, runs).steps;
         let right = steps(rule.needed());

@@ -1,6 +1,7 @@
 //! Every story by *Continue* alone: that it comes to its end, and that what it speaks of can be followed.
 
 use crate::Tested;
+use crate::seeds::share;
 use engine::sim::Micros;
 use kit::entry::Entry;
 use kit::session::{Drive, Driven, MESSAGE_US_MIN, Params, Session};
@@ -10,6 +11,9 @@ pub const FRAME_US: u64 = 16_667;
 
 /// The longest real time that one press of *Continue* takes.
 pub const CONTINUE_US_MAX: u64 = 30_000_000;
+
+/// The seeds of a walk through a story. A brief run takes the last, which is the one that a visitor begins with.
+pub(super) const SEEDS: [u64; 3] = [5, 2, 1];
 
 use super::story::tracks;
 
@@ -68,7 +72,7 @@ pub fn press(run: &mut dyn Session) -> Option<Pressed> {
 
 pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut dyn Session)) {
     for params in tracks(entry) {
-        for seed in [1, 2, 5] {
+        for seed in share(SEEDS.into()) {
             check(entry, &mut *open(entry, &params, seed));
         }
     }

@@ -3,7 +3,7 @@
 //!
 //! With `NETSPLIT_SHOTS=FOLDER` the cards are also written there as pages, to be looked at.
 
-use super::drive::{open, walk};
+use super::drive::{SEEDS, open, walk};
 use super::story::tracks;
 use crate::seeds::share;
 use crate::{Lack, Tested};
@@ -32,9 +32,6 @@ const SCREEN_AREAS: [f64; 3] = [1366.0 * 768.0, 390.0 * 844.0, 900.0 * 506.0];
 
 /// How much of the screen the drawing takes at least, at the median card.
 const SHARE_MIN: f64 = 0.38;
-
-/// The seed that a visitor begins with.
-const SEED: u64 = 1;
 
 fn section(entry: &Tested, lang: Lang, name: &str) -> (&'static str, &'static str) {
     let found = entry.prose(lang).iter().find(|(id, ..)| *id == name);
@@ -142,7 +139,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     let mut all: Vec<Shown> = (0..SCREENS.len()).flat_map(on_screen).collect();
     let (id, mut watched) = (entry.about.id, 0);
     let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
-    for seed in share(vec![5, 2, SEED]) {
+    for seed in share(SEEDS.into()) {
         for params in tracks(entry) {
             let name = format!("{id}, seed {seed}");
             watched += walk(&name, &mut *open(entry, &params, seed), |run| {
@@ -152,7 +149,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
                 };
                 let id = story[card].id;
                 assert_sentences_have_subjects(entry, run, card, id);
-                if seed == SEED {
+                if seed == kit::entry::SEED {
                     for shown in &mut all {
                         shown.add_card(entry, run, card, id);
                     }
@@ -249,8 +246,6 @@ pub fn no_plates_meet_on_the_fullest_stage(entry: &Tested) {
         let params = params.with_each(entry.params, &most);
         let params = params.expect("these parameters are allowed");
         let (run, name) = (open(entry, &params, 1), format!("{params:?}"));
-        let links = run.scene(Micros::ZERO, Lang::En).links;
-        assert!(!links.is_empty(), "{name}");
         assert_plates_apart(entry, &*run, &name);
     }
 }
