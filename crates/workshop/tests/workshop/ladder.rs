@@ -10,13 +10,12 @@ fn is_sweep() -> bool {
     is_set("NETSPLIT_SWEEP")
 }
 
-/// The seeds on which a solution is tried. The two solutions of an assignment meet different climates.
-fn share(is_second: bool) -> Range<u64> {
-    let count = if is_set("NETSPLIT_ALL") { 12 } else { 2 };
-    match (is_sweep(), is_second) {
+/// The seeds on which a solution is tried. A brief run gives the two solutions of an assignment different climates.
+fn share(brief: Range<u64>, full: Range<u64>) -> Range<u64> {
+    match (is_sweep(), is_set("NETSPLIT_ALL")) {
         (true, _) => 0..2_000,
-        (false, false) => 0..count,
-        (false, true) => count..2 * count,
+        (false, true) => full,
+        (false, false) => brief,
     }
 }
 
@@ -28,12 +27,12 @@ fn assert_passes(id: &str, checker: &Checker, seeds: Range<u64>) {
     }
 }
 
-fn reference_passes_at_the_recorded_costs(id: &str) {
+fn reference_passes_at_the_recorded_costs(id: &str, seeds: u64) {
     let checker = checker(id, &solution(id, "reference.py"));
     let calm = checker.calm().unwrap();
     let recorded: Vec<_> = assignment(id).costs.iter().map(|it| it.reference).collect();
     assert_eq!((calm.failure, calm.costs), (None, recorded), "{id}");
-    assert_passes(id, &checker, share(false));
+    assert_passes(id, &checker, share(0..2, 0..seeds));
 }
 
 fn second_passes(id: &str) {
@@ -41,7 +40,7 @@ fn second_passes(id: &str) {
     if is_sweep() || is_set("NETSPLIT_ALL") {
         assert_eq!(checker.calm().unwrap().failure, None, "{id}");
     }
-    assert_passes(id, &checker, share(true));
+    assert_passes(id, &checker, share(2..4, 12..24));
 }
 
 /// With `NETSPLIT_WRITE=1`, `wrong.txt` gets the first seed that shows each mistake.
@@ -104,14 +103,14 @@ fn starter_runs_and_fails(id: &str) {
 
 /// A module of tests for each assignment, so that threads share them.
 macro_rules! ladder {
-    ($($module:ident)*) => {
+    ($($module:ident $seeds:expr,)*) => {
         $(mod $module {
             fn id() -> String {
                 stringify!($module).replace('_', "-")
             }
             #[test]
             fn reference_passes_at_the_recorded_costs() {
-                super::reference_passes_at_the_recorded_costs(&id());
+                super::reference_passes_at_the_recorded_costs(&id(), $seeds);
             }
             #[test]
             fn second_passes() {
@@ -130,7 +129,20 @@ macro_rules! ladder {
     };
 }
 
-ladder!(exactly_once unique_ids broadcast cheap_broadcast counter election register commit paxos raft);
+// How many of the students' seeds each reference solution meets in a full run: as many as wasmi runs in about 15
+// seconds. `cargo xtask sweep` runs them all.
+ladder! {
+    exactly_once super::RUNS_DEFAULT,
+    unique_ids super::RUNS_DEFAULT,
+    broadcast 200,
+    cheap_broadcast 80,
+    counter 300,
+    election 60,
+    register 80,
+    commit 250,
+    paxos 250,
+    raft 100,
+}
 
 #[test]
 fn every_property_is_violated_by_a_mistake() {
