@@ -4,7 +4,9 @@
 //!
 //! `lessons`: `engine`, `lessons[]` of `id`, `stage`, `title`, `summary`, `minutes`, `params[]` of `key`, `help`,
 //! `kind` (`choice`, `range`, `flag`), `default`, `choices[]` or `low`, `high`, `unit`; `requests[]` and `lies[]` of `act`
-//! (an example: a line of a script without its time) and `params` (of a run that takes it). With `--variants` also
+//! (an example: a line of a script without its time) and `params` (of a run that takes it); `stories[]` of
+//! `cards[]` (their ids) and `zones` (whether the lesson lays out its own stage); `rules[]` of `id` and `needed[]` (the
+//! lines that solve it). With `--variants` also
 //! `variants[]` of `name`, `label`, `property` (the one it breaks), `claim`, `runs_max` (the most runs `fuzz` needs
 //! to find it), `params` (the settings for those runs), `script[]` and `link` (of the shortest run that shows it),
 //! `page` (the page about the real system that had the bug).

@@ -144,7 +144,9 @@ export class Visits {
     const note = (what) => {
       if (!expect.some((pattern) => pattern.test(what))) this.problems.push(what);
     };
-    page.on('console', (message) => note(`console ${message.type()}: ${message.text()}`));
+    // Chromium logs this, without a reason, for a request that was given up. `requestfailed` judges that request.
+    const isGivenUp = (message) => /^Fetch API cannot load \S+\. ?$/.test(message.text());
+    page.on('console', (message) => isGivenUp(message) || note(`console ${message.type()}: ${message.text()}`));
     page.on('pageerror', (error) => note(`uncaught: ${error.message}`));
     page.on('crash', () => note('the page crashed'));
     const left = departures(page);

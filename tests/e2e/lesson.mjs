@@ -197,6 +197,7 @@ export class Lesson {
 
   /** Goes from one event worth seeing to the next until there is a leader; gives it as `leader` does. */
   async toLeader() {
+    await this.page.waitForSelector('[data-role=run]');
     for (let press = 0; press < 60; press++) {
       const leader = await this.leader();
       if (leader) return leader;
