@@ -19,7 +19,8 @@ Tasks:
         [--all]               every check in full; lints and download budgets fail it too
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
-  sweep                       run the long sweeps of the lessons and the workshop's assignments
+  sweep                       run the long sweeps of the lessons and the assignments, and play a new lesson
+        [--only PART]         one of lessons, workshop and new-lesson
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation from dist/
   new-lesson NAME             write a small whole lesson to start from, and list it
@@ -57,7 +58,10 @@ pub enum Task {
     /// Make the interpreter and the workshop's files for the site.
     Workshop,
     /// Run the long sweeps of the lessons and the assignments.
-    Sweep,
+    Sweep {
+        /// One of [`SWEEPS`]; `None` runs all.
+        only: Option<&'static str>,
+    },
     /// Run the benchmarks of the browser.
     Bench,
     /// Record the README's animation.
@@ -115,7 +119,7 @@ pub fn parse(words: &[String]) -> Result<Task, String> {
     match task.as_str() {
         "setup" => plain(Task::Setup),
         "workshop" => plain(Task::Workshop),
-        "sweep" => plain(Task::Sweep),
+        "sweep" => sweep(&mut options),
         "bench" => plain(Task::Bench),
         "picture" => plain(Task::Picture),
         "trunk-hook" => plain(Task::TrunkHook),
@@ -157,6 +161,23 @@ fn serve(options: &mut Options) -> Result<Task, String> {
         }
     }
     Ok(Task::Serve { port, release })
+}
+
+/// The parts of `sweep`, in order.
+pub const SWEEPS: [&str; 3] = ["lessons", "workshop", "new-lesson"];
+
+fn sweep(options: &mut Options) -> Result<Task, String> {
+    let mut only = None;
+    while let Some(option) = options.next() {
+        let ("--only", joined) = option else {
+            return Err(unknown(option.0, "sweep"));
+        };
+        let name = options.value("--only", joined)?;
+        let part = SWEEPS.into_iter().find(|part| *part == name);
+        let problem = || format!("there is no sweep `{name}` among {}", SWEEPS.join(", "));
+        only = Some(part.ok_or_else(problem)?);
+    }
+    Ok(Task::Sweep { only })
 }
 
 fn port_number(text: &str) -> Result<u16, String> {
@@ -311,8 +332,15 @@ mod tests {
             ("package", Task::Package { public_url: None }),
             ("bench", Task::Bench),
             ("workshop", Task::Workshop),
-            ("sweep", Task::Sweep),
+            ("sweep", Task::Sweep { only: None }),
+            (
+                "sweep --only=workshop",
+                Task::Sweep {
+                    only: Some("workshop"),
+                },
+            ),
         ];
+        assert!(parse_line("sweep --only raft").is_err_and(|why| why.contains("new-lesson")));
         for (line, task) in tasks {
             assert_eq!(parse_line(line), Ok(task), "{line:?}");
         }

@@ -66,9 +66,11 @@ fn carry_out(task: &Task) -> ExitCode {
             package::package(&tree)
         }
         Task::Workshop => setup::ready(&tree, &[setup::Need::Workshop]),
-        Task::Sweep => test::sweep(&tree)
-            .and_then(|()| workshop::sweep(&tree))
-            .and_then(|()| lesson::sweep(&tree)),
+        Task::Sweep { only } => args::SWEEPS
+            .into_iter()
+            .zip([test::sweep, workshop::sweep, lesson::sweep])
+            .filter(|(part, _)| only.is_none_or(|only| only == *part))
+            .try_for_each(|(_, sweep)| sweep(&tree)),
         Task::Bench => test::bench(&tree),
         Task::Picture => bundle::picture(&tree),
         Task::TrunkHook => hook::complete(&tree),
