@@ -58,7 +58,21 @@ fn owner(expr: &Expr) -> Option<&Expr> {
     (attribute.attr.as_str() == "__dict__").then_some(&attribute.value)
 }
 
+/// Whether it is `object.__dict__` or `vars(object)`.
+fn is_attributes(expr: &Expr) -> bool {
+    let is_vars = |call: &ExprCall| is_named(&call.func, "vars") && call.arguments.len() == 1;
+    owner(expr).is_some() || expr.as_call_expr().is_some_and(is_vars)
+}
+
 impl<'a> Writer<'a> {
+    /// `object.__dict__` or `vars(object)` for writing, since MicroPython's is a read-only copy.
+    fn attributes(&mut self, expr: &'a Expr) -> String {
+        match owner(expr) {
+            Some(owner) => format!("_ns_attributes({})", self.operand(owner)),
+            None => self.kept(expr).replacen("vars", "_ns_written(vars)", 1),
+        }
+    }
+
     /// An expression that can stand anywhere, on any number of lines.
     pub(super) fn operand(&mut self, expr: &'a Expr) -> String {
         match self.expression(expr) {
@@ -143,14 +157,13 @@ impl<'a> Writer<'a> {
             Expr::Set(it) => format!("_ns_set({})", self.unpacked(&it.elts)?),
             Expr::Dict(it) => self.dict(&it.items),
             Expr::DictComp(it) => self.dict_comprehension(it)?,
-            // MicroPython's `__dict__` is a read-only copy.
-            Expr::Attribute(it) if it.attr.as_str() == "update" && owner(&it.value).is_some() => {
-                format!("_ns_attributes({}).update", self.operand(owner(&it.value)?))
+            Expr::Attribute(it) if it.attr.as_str() == "update" && is_attributes(&it.value) => {
+                format!("{}.update", self.attributes(&it.value))
             }
-            Expr::Subscript(it) if it.ctx.is_store() && owner(&it.value).is_some() => {
+            Expr::Subscript(it) if it.ctx.is_store() && is_attributes(&it.value) => {
                 format!(
-                    "_ns_attributes({})[{}]",
-                    self.operand(owner(&it.value)?),
+                    "{}[{}]",
+                    self.attributes(&it.value),
                     self.operand(&it.slice)
                 )
             }

@@ -10,6 +10,7 @@ if TYPE_CHECKING:
 _dir = native(builtins, "dir")
 _iter = native(builtins, "iter")
 _reversed = native(builtins, "reversed")
+_sha256 = native("hashlib").sha256
 _zip = native(builtins, "zip")
 _DICT_VIEW: Any = type({}.values())
 
@@ -106,6 +107,10 @@ def _mixed_without_order(hashes: list[int]) -> int:
 
 def wide_hash(value: Any) -> Any:
     """A program's `hash`. MicroPython's own has few bits, and is the same for (1, 2) and (2, 1)."""
+    if type(value) is str or type(value) is bytes:
+        return int.from_bytes(_sha256(value).digest()[:7], "big")
+    if type(value) is int and 0 <= value < _MODULUS:
+        return value
     narrow = hash(value)
     # The library's classes say what they hash. A subclass may hash something else.
     if hasattr(type(value), "__hashed__") and hash(value.__hashed__()) == narrow:
@@ -119,7 +124,7 @@ def wide_hash(value: Any) -> Any:
         return own if -(1 << 63) <= own < 1 << 63 and own != -1 else wide_hash(own)
     value = plain(value)
     if type(value) is str or type(value) is bytes:
-        return int(native("hashlib").sha256(value).digest()[:7].hex(), 16)
+        return wide_hash(value)
     if type(value) is frozenset:
         return _mixed_without_order([wide_hash(item) & _WORD for item in value])
     if isinstance(value, tuple):

@@ -119,6 +119,11 @@ class Attributes:
             self[name] = named[name]
 
 
+@extend(builtins, "_ns_written")
+def for_writing(named_vars: Any) -> Any:
+    return Attributes if named_vars is vars else named_vars
+
+
 class Stepped:
     """A built-in sequence, for a slice with a step."""
 
