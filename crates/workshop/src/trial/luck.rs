@@ -7,13 +7,16 @@ use std::collections::BTreeSet;
 
 /// Enough to see most of the 64 characters that a place may have.
 const SAMPLES: i32 = 128;
+/// Two pairs of seeds that begin with the same draws: two numbers of up to 20 bits, and eight of up to 5. An id that is made
+/// of no more repeats among them, even if it is hashed or seeds a generator, which hides that from [`choices`].
+const ALIKE_SEEDS: [i32; 4] = [603_693_180, 269_293_757, 419_415_431, 1_046_963_204];
 /// The estimate for 64 bits, less its error.
 const CHOICES_MIN: u64 = 1 << 60;
 
 /// Whether a server's first id, or its first after a restart, has so many random bits that no two will be the same.
 pub fn suffices(workshop: &Workshop) -> bool {
     let mut ids = [Vec::new(), Vec::new()];
-    for seed in 0..SAMPLES {
+    for seed in (0..SAMPLES).chain(ALIKE_SEEDS) {
         let workshop = Workshop {
             fixed_seed: Some(seed),
             ..workshop.clone()

@@ -104,6 +104,34 @@ fn an_id_may_rest_on_64_random_bits_but_not_on_48() {
 }
 
 #[test]
+fn a_small_random_number_is_still_small_when_it_is_hashed_or_a_seed() {
+    let violated = |id: &str| {
+        let source = format!(
+            "import hashlib, random\n\
+             def digest(it): return hashlib.sha256(str(it).encode()).hexdigest()\n\
+             def on_request(req): reply(req, {id})"
+        );
+        checker("unique-ids", &source).violated(UNLUCKY).unwrap()
+    };
+    for id in [
+        "digest(randint(1, 1000000))",
+        "digest(int(random.random() * 1000000))",
+        "digest([randint(0, 999), randint(0, 999)])",
+        "digest([random.choice('0123456789') for _ in range(6)])",
+        "str(random.Random(randint(1, 1000000)).getrandbits(128))",
+    ] {
+        assert_eq!(violated(id), Some("unique"), "{id}");
+    }
+    for id in [
+        "digest(random.getrandbits(64))",
+        "digest([randint(0, 65535) for _ in range(4)])",
+        "''.join([random.choice('0123456789abcdef') for _ in range(16)])",
+    ] {
+        assert_eq!(violated(id), None, "{id}");
+    }
+}
+
+#[test]
 fn a_program_is_told_which_announcement_it_omits() {
     for (id, kind, words) in [
         ("election", "leader", "has not called announce(\"leader\""),
