@@ -125,19 +125,19 @@ macro_rules! ladder {
     };
 }
 
-// How many of the students' seeds each reference solution meets in a full run: as many as wasmi runs in about 15
+// How many of the students' seeds each reference solution meets in a full run: as many as wasmi runs in about 5
 // seconds. `cargo xtask sweep` runs them all.
 ladder! {
-    exactly_once super::RUNS_DEFAULT,
-    unique_ids super::RUNS_DEFAULT,
-    broadcast 200,
-    cheap_broadcast 80,
-    counter 300,
-    election 60,
-    register 80,
-    commit 250,
-    paxos 250,
-    raft 100,
+    exactly_once 170,
+    unique_ids 170,
+    broadcast 60,
+    cheap_broadcast 24,
+    counter 100,
+    election 24,
+    register 30,
+    commit 70,
+    paxos 90,
+    raft 35,
 }
 
 #[test]
