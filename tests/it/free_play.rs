@@ -11,7 +11,7 @@ use netsplit::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 
 const LAPTOP: Point = Point { x: 922.0, y: 492.0 };
 
-fn open(id: &str, settings: &[(&'static str, i64)]) -> Box<dyn Session> {
+pub fn open(id: &str, settings: &[(&'static str, i64)]) -> Box<dyn Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
     let params: Params = entry
         .first_params()
@@ -22,12 +22,12 @@ fn open(id: &str, settings: &[(&'static str, i64)]) -> Box<dyn Session> {
     run
 }
 
-fn wait(run: &mut dyn Session, ms: u64) {
+pub fn wait(run: &mut dyn Session, ms: u64) {
     run.advance(run.status().now + Micros::from_ms(ms), u32::MAX);
 }
 
 /// Raft, with S5 as its leader.
-fn led() -> Box<dyn Session> {
+pub fn led() -> Box<dyn Session> {
     let mut run = open("raft", &[]);
     wait(&mut *run, 400);
     assert!(run.scene(Micros::ZERO, Lang::En).nodes[4].glance.crowned);
@@ -35,7 +35,7 @@ fn led() -> Box<dyn Session> {
 }
 
 /// Does the acts of a script now.
-fn act(run: &mut dyn Session, script: &str) {
+pub fn act(run: &mut dyn Session, script: &str) {
     for line in script.split(';') {
         for act in parse(&format!("0s {line}"), &NamesOf(run))
             .expect("the script is sound")
@@ -85,7 +85,7 @@ fn sentences(report: &Report) -> String {
 }
 
 #[track_caller]
-fn assert_says(text: &str, parts: &[&str]) {
+pub fn assert_says(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
         rest = rest
@@ -183,6 +183,35 @@ fn a_lost_reply_is_charged_twice_without_a_key_and_why_says_so_in_five_sentences
             &["You dropped", "is lost"],
         );
     }
+}
+
+#[test]
+fn an_answer_that_a_delay_makes_a_little_later_is_told() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "request C1 pay 5");
+    let delay = MessageFault::Delay(Micros::from_ms(30));
+    strike(&mut *run, "S → C1", delay);
+    let report = told_after(&mut *run, 1_000);
+    assert_says(&sentences(&report), &["ends with", "30 ms later"]);
+}
+
+#[test]
+fn a_shift_too_small_to_tell_is_not_called_nothing() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "request C1 pay 5");
+    let delay = MessageFault::Delay(Micros::from_ms(5));
+    strike(&mut *run, "S → C1", delay);
+    let ending = told_after(&mut *run, 1_000).ending;
+    assert_says(&ending.expect("little changed"), &["apart from when"]);
+}
+
+#[test]
+fn a_copy_that_is_lost_is_told() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "request C1 pay 5; crash S");
+    strike(&mut *run, "C1 → S", MessageFault::Duplicate);
+    let report = told_after(&mut *run, 100);
+    assert_says(&sentences(&report), &["is lost, because S is down"]);
 }
 
 #[test]
@@ -441,7 +470,7 @@ fn the_strip_has_the_states_as_bands_and_is_filled_by_what_followed_the_act() {
     };
     assert_eq!(
         (
-            has("cut off"),
+            has("cut off from 3 of 4"),
             has("leads term 1"),
             has("leads term 2").len()
         ),
@@ -501,31 +530,6 @@ fn messages_wait_halfway_only_to_be_caught_and_the_clock_changes_no_step() {
         run.digest()
     });
     assert_eq!(digests[0], digests[1]);
-}
-
-#[test]
-fn a_task_that_lacks_only_time_says_when_it_will_be_solved() {
-    let unmet = |run: &dyn Session| {
-        run.conditions("no-leader", Lang::En)
-            .into_iter()
-            .filter(|it| !it.is_met)
-            .collect::<Vec<_>>()
-    };
-    assert_says(&unmet(&*led())[0].words, &["S5"]);
-    let mut run = open("raft", &[]);
-    act(&mut *run, "partition S1,S2 | S3,S4 | S5");
-    wait(&mut *run, 4_000);
-    let [time] = &unmet(&*run)[..] else {
-        panic!("{:?}", unmet(&*run))
-    };
-    assert_says(&time.words, &["4 s of 10 s"]);
-    run.advance(time.met_at.expect("only time is missing"), u32::MAX);
-    run.step();
-    assert!(
-        run.tasks()
-            .iter()
-            .any(|task| task.id == "no-leader" && task.solved.is_some())
-    );
 }
 
 /// How far a place is from a plate, which counts from near its edges.

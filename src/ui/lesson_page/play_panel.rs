@@ -70,13 +70,13 @@ impl LessonPage {
             <section class="caused" data-role="caused" aria-labelledby="caused-title">
                 <p class="caused__when">{ fill(strings.last_act, &[&report.at.to_string()]) }</p>
                 <h2 id="caused-title">{ &report.title }</h2>
+                if let Some(earlier) = &report.earlier { <p class="caused__earlier">{ fill(strings.before, &[earlier]) }</p> }
                 <p id="caused-heading" class="caused__heading">{ strings.followed }</p>
                 <ol aria-labelledby="caused-heading">
                     { for report.consequences.iter().map(|told| self.consequence(report, told)) }
                     if is_empty { <li class="caused__ending">{ ending.clone() }</li> }
                 </ol>
                 if !is_empty && ending.is_some() { <p class="caused__ending">{ ending }</p> }
-                if let Some(earlier) = &report.earlier { <p class="caused__earlier">{ fill(strings.before, &[earlier]) }</p> }
             </section>
         })
     }

@@ -12,7 +12,8 @@ use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, RecordId};
 
-/// An answer is late or early if it is off by this much, and by half of the time that it takes without the act.
+/// An answer is late or early if it is off by this much, and by half of the time that it takes without the act. After a
+/// delay, this much later is enough.
 const LATE_MIN: Micros = Micros::from_ms(20);
 
 /// So many nodes are a crowd.
@@ -144,7 +145,7 @@ impl Comparison<'_> {
                 Plain::Ended { message, .. },
                 Input::Message(struck, MessageFault::Delay(_) | MessageFault::Release),
             ) => message == *struck,
-            (Plain::Ended { lost: None, .. }, Input::Message(_, MessageFault::Duplicate)) => {
+            (Plain::Ended { .. }, Input::Message(_, MessageFault::Duplicate)) => {
                 is_act(record.cause.and_then(|sent| trace.head(sent)?.blame))
             }
             (Plain::Ended { lost: Some(_), .. }, _) => is_act(record.blame),
@@ -160,10 +161,15 @@ impl Comparison<'_> {
                 ..
             }) = first
             {
+                let weight = match is_periodic {
+                    _ if self.is_delay() => 5,
+                    true => 0,
+                    false => 3,
+                };
                 found.push(Finding::new(
                     Difference::Direct(id),
                     (at, node),
-                    if is_periodic { 0 } else { 3 },
+                    weight,
                     "message",
                 ));
             }
@@ -272,10 +278,9 @@ impl Comparison<'_> {
                 ));
             }
         }
-        for note in missing
-            .into_iter()
-            .filter(|note| note.rank == Rank::Major && !self.is_routine(note))
-        {
+        let is_missed = |note: &&Note| self.touched.contains(&note.node) || !self.is_routine(note);
+        missing.retain(|note| note.rank == Rank::Major && is_missed(note));
+        for note in missing {
             if !self
                 .with
                 .notes
@@ -374,10 +379,40 @@ impl Comparison<'_> {
         let is_same = |other: &&Call| {
             (other.client, other.op) == (call.client, call.op) && other.request == call.request
         };
-        run.calls
-            .iter()
-            .find(is_same)
-            .filter(|_| !self.is_asked(call.client) || call.invoked < run.first)
+        run.calls.iter().find(is_same).filter(|other| {
+            !self.is_asked(call.client)
+                || call.invoked < run.first
+                || call.invoked_at == other.invoked_at
+        })
+    }
+
+    fn is_delay(&self) -> bool {
+        matches!(self.act.first(), Input::Message(_, MessageFault::Delay(_)))
+    }
+
+    /// When one run first has an answer or a Major note that the other has at another time, or not at all.
+    pub fn first_shift(&self) -> Option<Micros> {
+        let first_in = |run: &Observed, other: &Observed| {
+            let answers = run.calls.iter().filter_map(|call| {
+                let (at, twin) = (call.end.as_ref()?.at, self.counterpart(call, other)?);
+                twin.end
+                    .as_ref()
+                    .is_none_or(|end| end.at != at)
+                    .then_some(at)
+            });
+            let has_twin = |note: &Note| {
+                let mut notes = other.notes.iter();
+                notes.any(|it| (it.at, it.node) == (note.at, note.node) && it.words == note.words)
+            };
+            let mut notes = run.notes.iter();
+            let note = notes.find(|note| note.rank == Rank::Major && !has_twin(note));
+            answers.chain(note.map(|note| note.at)).min()
+        };
+        let firsts = [
+            first_in(self.with, self.without),
+            first_in(self.without, self.with),
+        ];
+        firsts.into_iter().flatten().min()
     }
 
     fn is_asked(&self, client: NodeId) -> bool {
@@ -414,7 +449,10 @@ impl Comparison<'_> {
                         "end",
                     )
                     .filter(|_| !is_chance)
-                } else if off >= LATE_MIN && off + off >= other_end.at - other?.invoked_at {
+                } else if off >= LATE_MIN
+                    && (off + off >= other_end.at - other?.invoked_at
+                        || self.is_delay() && end.at > other_end.at)
+                {
                     finding(Difference::Shifted(end.record, other_end.at), 6, "end")
                 } else {
                     None

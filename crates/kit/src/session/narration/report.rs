@@ -86,6 +86,8 @@ pub struct Narration {
     told: Vec<Finding>,
     /// When the runs first differ in more than the messages that the act struck.
     first_change: Option<Micros>,
+    /// When they first differ in the time or the number of answers or Major notes.
+    first_shift: Option<Micros>,
 }
 
 /// The script of a run up to the end of its last act from `first_step` on, and that act.
@@ -135,6 +137,7 @@ impl Narration {
             steps: 0,
             told: Vec::new(),
             first_change: None,
+            first_shift: None,
         })
     }
 
@@ -227,7 +230,7 @@ impl Narration {
             without: &self.without,
             touched: &touched,
         };
-        let mut findings = comparison.findings();
+        let (mut findings, first_shift) = (comparison.findings(), comparison.first_shift());
         findings.retain(|finding| {
             finding.at <= until
                 && self
@@ -240,6 +243,7 @@ impl Narration {
             .map(|finding| finding.at)
             .min();
         self.first_change = self.first_change.or(first);
+        self.first_shift = first_shift;
         self.compared = Some(until);
         let (since, pace) = (self.act().at(), self.with.run.pace().0.max(1));
         // A reader waits for the first consequence. For the others, each pace of waiting costs a point of weight.
@@ -412,14 +416,21 @@ impl Narration {
             true => lang.pick("Nothing new", "没有新的情况"),
             false => lang.pick("Nothing else is new", "没有别的新情况"),
         };
+        let but = match self.first_shift.is_some_and(|at| at <= known) {
+            true => lang.pick(
+                ", apart from when or how often things happen",
+                "，只是事情发生的时间或次数有所不同",
+            ),
+            false => "",
+        };
         let mut words = match self.is_exhausted && compared < known {
             true => say!(
                 lang,
-                "{what} in the first {}.",
-                "最初 {} 内{what}。",
+                "{what} in the first {}{but}.",
+                "最初 {} 内{what}{but}。",
                 short(compared - self.act().at())
             ),
-            false => say!(lang, "{what} so far.", "到目前为止{what}。"),
+            false => say!(lang, "{what} so far{but}.", "到目前为止{what}{but}。"),
         };
         if let (None, Some(outlook)) =
             (&self.outlook[0], AnyRun::of(run)?.state.world.outlook(lang))

@@ -180,7 +180,7 @@ impl Voice<'_> {
                 ),
                 _ => say!(
                     lang,
-                    "{name}: {with}{unit}, and {without}{unit} without this act.",
+                    "{name}: {with}{unit}. Without this act it would be {without}{unit}.",
                     "{name}为 {with}{unit}，没有这个操作则是 {without}{unit}。"
                 ),
             },
@@ -223,8 +223,8 @@ impl Voice<'_> {
         Some(match span {
             None => say!(
                 lang,
-                "{who} is left waiting for the answer to “{request}”, which it would have got.",
-                "{who} 还在等“{request}”的答复，它本来能等到。"
+                "{who} is still waiting for the answer to “{request}”. Without this act, it would have one by now.",
+                "{who} 还在等“{request}”的答复；没有这个操作，答复已经到了。"
             ),
             Some(span) => say!(
                 lang,

@@ -9,7 +9,7 @@ use crate::session::api::views::EventKind;
 use crate::session::lesson::rows::Phase;
 use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{Head, Plain};
-use engine::i18n::Lang;
+use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 
 impl AnyRun {
@@ -127,20 +127,21 @@ impl AnyRun {
         at: Micros,
         words: Option<&str>,
     ) {
-        let last = bands
-            .iter_mut()
-            .rfind(|band| (band.lane, band.kind) == (lane, kind));
-        match (last.filter(|band| band.until == Micros::MAX), words) {
-            (Some(open), None) => open.until = at,
-            (None, Some(words)) => bands.push(Band {
-                lane,
-                kind,
-                from: at,
-                until: Micros::MAX,
-                words: words.to_owned(),
-            }),
-            _ => {}
+        let is_open = |band: &Band| (band.lane, band.kind, band.until) == (lane, kind, Micros::MAX);
+        match bands.iter().rposition(is_open) {
+            Some(open) if Some(&*bands[open].words) == words => return,
+            // One gesture cuts several links, one after the other.
+            Some(open) if bands[open].from == at && words.is_some() => drop(bands.remove(open)),
+            Some(open) => bands[open].until = at,
+            None => {}
         }
+        bands.extend(words.map(|words| Band {
+            lane,
+            kind,
+            from: at,
+            until: Micros::MAX,
+            words: words.to_owned(),
+        }));
     }
 
     /// The latest records that begin or end a state or a fault, in order.
@@ -217,10 +218,17 @@ impl AnyRun {
                         for (peer, is_cut) in &mut peers {
                             *is_cut = cuts(input, *id, *peer).unwrap_or(*is_cut);
                         }
-                        let is_cut_off =
-                            2 * peers.iter().filter(|(_, is_cut)| *is_cut).count() > peers.len();
-                        let words = is_cut_off.then(|| lang.pick("cut off", "被隔离"));
-                        self.switch(&mut bands, (lane, BandKind::CutOff), record.at, words);
+                        let (cut, all) = (peers.iter().filter(|it| it.1).count(), peers.len());
+                        let words = (2 * cut > all).then(|| match cut == all {
+                            true => say!(lang, "cut off", "被隔离"),
+                            false => say!(
+                                lang,
+                                "cut off from {cut} of {all}",
+                                "与 {all} 个中的 {cut} 个隔开"
+                            ),
+                        });
+                        let place = (lane, BandKind::CutOff);
+                        self.switch(&mut bands, place, record.at, words.as_deref());
                     }
                     _ => {}
                 }
