@@ -46,6 +46,7 @@ tables! {
     skip: "Skip ahead", "快进";
 
     // Tasks
+    skip_to_change: "Skip to the next change", "快进到条件变化";
     make_current: "Work on this task", "做这个任务";
     conditions: "What the task needs", "任务的条件";
     met: "met: ", "已满足：";

@@ -10,6 +10,8 @@ pub enum PlayAct {
     ReadingSpeed,
     /// Hurry on to this time.
     SkipTo(Micros),
+    /// Hurry on until a condition of this task changes.
+    SkipToChange(&'static str),
     /// Choose a tool.
     Tool(StageTool),
     /// Take the last act back.

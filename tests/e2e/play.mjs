@@ -292,6 +292,28 @@ export default {
     await lesson.skipTo('.task--solved[data-id=no-leader]', 2_000);
   },
 
+  async 'a task that was set up begins with the first act, and skips to the next change of its conditions'(visits) {
+    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/heartbeat', clock: true });
+    const { page } = lesson;
+    await lesson.show('tasks');
+    await page.locator('.task[data-id=patience]').getByRole('button', { name: 'Set up this task' }).click();
+    await lesson.until({ playing: false });
+    await lesson.menu('node-1', 'Crash');
+    await lesson.until({ playing: true });
+
+    await lesson.revisit('#/lesson/heartbeat');
+    await lesson.show('tasks');
+    const task = page.locator('.task[data-id=one-sided]');
+    await task.locator('[data-role=make-current]').click();
+    await page.keyboard.press('x');
+    await page.locator('.links [data-pick]').first().press('Enter');
+    await page.evaluate(() => globalThis.holdFrames());
+    await task.locator('[data-role=to-change]').click();
+    // At reading speed the suspicion is several seconds away.
+    await lesson.skip(1_000);
+    await task.locator('[data-met=true]').waitFor();
+  },
+
   async 'a screen reader hears the consequence, axe finds nothing, and a reload keeps Play'(visits) {
     const lesson = await inPlay(visits);
     const { page } = lesson;

@@ -34,4 +34,5 @@ mod released;
 mod replay;
 mod session;
 mod story;
+mod task_conditions;
 mod tokens;

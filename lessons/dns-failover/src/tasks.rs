@@ -34,6 +34,9 @@ impl Attempt {
     fn take(&mut self, dns: &Dns, input: &Input, a_down_at: Option<Micros>, off_limits: Job) {
         match input {
             Input::Request(id, _) => self.is_spoiled |= dns.job(*id).0 == off_limits,
+            // The page sends requests in the background, and stops them when the learner sends one.
+            Input::Every(schedule) if matches!(schedule.input, Input::Request(..)) => {}
+            Input::StopSchedules => {}
             _ if self.crashed_at.is_none() && a_down_at.is_some() => self.crashed_at = a_down_at,
             _ => self.is_spoiled = true,
         }

@@ -63,7 +63,8 @@ fn cleared(
 /// Whether any input matches the predicate, which receives the input and its target node.
 fn touched(records: &[Record<Heartbeat>], is: impl Fn(&Input, Option<NodeId>) -> bool) -> bool {
     records.iter().any(|record| match &record.what {
-        What::Input { input, node } => is(input, *node),
+        // The page stops its own schedules in the learner's name.
+        What::Input { input, node } => **input != Input::StopSchedules && is(input, *node),
         _ => false,
     })
 }
@@ -219,10 +220,12 @@ pub fn conditions(task: &str, seen: &Seen<'_, Heartbeat>, lang: Lang) -> Vec<Tas
         ],
         "patience" => {
             let is_done = servers().any(|id| suspicion(world, id)[0] && was_patient(world, id));
-            let ms = views().filter_map(|it| Some(it.fresh_until - it.heard_at?)).max().unwrap_or(0) / 1_000;
+            let allowed = |id| watched(world, monitor, id).and_then(|it| Some(((it.fresh_until - it.heard_at?) / 1_000, id)));
+            let longest = servers().filter_map(allowed).max();
+            let (ms, to) = longest.map_or((0, String::new()), |(ms, id)| (ms, format!("S{id} ")));
             vec![
                 TaskCondition::new(is_done || ms * 1_000 >= PATIENT_US,
-                    say!(lang, "the monitor learns to allow a server 250 ms of silence: now {ms} ms", "监控器学会容许某台服务器静默 250 毫秒：现为 {ms} 毫秒")),
+                    say!(lang, "the monitor learns to allow a server 250 ms of silence: now {to}{ms} ms", "监控器学会容许某台服务器静默 250 毫秒：现为 {to}{ms} 毫秒")),
                 is(is_done, "that server then crashes, and is suspected", "这台服务器随后崩溃，并被怀疑"),
             ]
         }

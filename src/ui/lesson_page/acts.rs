@@ -3,6 +3,7 @@
 use super::opening::{any_seed, cell};
 
 use super::ownership::Parked;
+use super::playback::Motion;
 use super::{Ask, COACHED, LessonPage, Links, Mode, Msg, Open, RunCell};
 use crate::i18n::fill;
 use crate::scene::groups_without;
@@ -458,6 +459,9 @@ impl LessonPage {
         self.refresh();
         if self.panes.tab == PLAY_TAB && !self.playback.still {
             self.play();
+        } else if self.panes.tab == TASKS_TAB && !self.playback.still {
+            // Some tasks begin with an act at the very start.
+            self.playback.motion = Motion::Waits;
         }
         self.offer_return(left.filter(|_| !is_spent), was);
     }

@@ -5,6 +5,7 @@ use super::acts::fetch;
 use super::ownership::Authorship;
 use super::playback::Motion;
 use super::{LessonPage, Mode, Msg, Open, RunCell};
+use crate::i18n::Lang;
 use crate::scene::Vital;
 use crate::session::{Advance, PredictionView, Session, short};
 use crate::sim::{Input, MessageFault, MessageId, Micros, NodeId};
@@ -28,6 +29,9 @@ use yew::prelude::*;
 const NARRATION_SLICE_MS: f64 = 8.0;
 /// A message that was awaited is struck when it is so far on its way that it can be seen, in parts per million.
 const AWAITED_PPM: u32 = 200_000;
+/// A skip to the next change of a task's conditions lasts at most so many of the lesson's paces, and takes so many frames for each.
+const SKIP_PACES: u64 = 12;
+const FRAMES_PER_PACE: u64 = 8;
 /// Of so many nodes, each has a lane if there is room.
 const LANES_MAX: usize = 8;
 
@@ -45,6 +49,8 @@ pub struct FreePlay {
     pub clock: ReadingClock,
     /// The time to which the run hurries, for a task that lacks nothing else.
     pub skip_to: Option<Micros>,
+    /// A task, and which of its conditions were met when the skip began. It ends as soon as that changes.
+    awaited: Option<(&'static str, Vec<bool>)>,
     narration: Option<Narration>,
     /// Set while the narration has more to do.
     next_slice: Option<Timeout>,
@@ -69,7 +75,14 @@ impl LessonPage {
         match act {
             PlayAct::ReadingSpeed => self.playback.choose(None),
             PlayAct::SkipTo(at) => {
-                self.free.skip_to = Some(at);
+                (self.free.skip_to, self.free.awaited) = (Some(at), None);
+                self.play();
+            }
+            PlayAct::SkipToChange(task) => {
+                if let Some(run) = self.run.as_ref().map(|run| run.borrow()) {
+                    self.free.skip_to = Some(run.status().now + Micros(run.pace().0 * SKIP_PACES));
+                    self.free.awaited = Some((task, met(&**run, task)));
+                }
                 self.play();
             }
             PlayAct::Tool(tool) => self.choose_tool(ctx, tool),
@@ -176,11 +189,14 @@ impl LessonPage {
         let mut run = run.borrow_mut();
         if let Some(at) = self.free.skip_to {
             // A goal is met by the first step after its time.
-            let end = run.status().next_at.map_or(at, |next| next.max(at));
-            let ended = advance(&mut **run, end);
-            let is_solved = run.status().now > at || run.status().next_at.is_none();
+            let (status, awaited) = (run.status(), self.free.awaited.as_ref());
+            let end = awaited.map_or(at, |_| status.now + Micros(run.pace().0 / FRAMES_PER_PACE));
+            let ended = advance(&mut **run, status.next_at.map_or(end, |next| next.max(end)));
+            let is_there = run.status().now > at
+                || run.status().next_at.is_none()
+                || awaited.is_some_and(|(task, before)| met(&**run, task) != *before);
             self.free.skip_to.take_if(|_| {
-                is_solved
+                is_there
                     || !matches!(
                         ended,
                         Advance::Reached | Advance::Budget | Advance::Question
@@ -288,7 +304,7 @@ impl LessonPage {
             both.map(|(narration, it)| narration.report(run, it.first_step, it.own_from, lang));
         if self.free.report.as_deref() != report.as_ref() {
             self.news.live = report.as_ref().map_or_else(AttrValue::default, |report| {
-                news(report, self.free.report.as_deref()).into()
+                news(report, self.free.report.as_deref(), lang).into()
             });
             self.free.report = report.map(Rc::new);
         }
@@ -378,15 +394,22 @@ pub(super) fn mark_delays(run: &dyn Session, staging: &mut Staging) {
     }
 }
 
+/// Which conditions of a task are met.
+fn met(run: &dyn Session, task: &str) -> Vec<bool> {
+    let all = run.conditions(task, Lang::En);
+    all.iter().map(|condition| condition.is_met).collect()
+}
+
 /// What a screen reader is told: all of a report, since announcements that follow one another quickly are merged.
-fn news(report: &Report, before: Option<&Report>) -> String {
+fn news(report: &Report, before: Option<&Report>, lang: Lang) -> String {
     let is_new =
         before.is_none_or(|before| (before.step, &before.title) != (report.step, &report.title));
     let told = report
         .consequences
         .iter()
         .map(|told| told.sentence.as_str());
-    let title = (is_new || report.consequences.len() < 2).then(|| format!("{}.", report.title));
+    let title = (is_new || report.consequences.len() < 2)
+        .then(|| report.title.clone() + lang.pick(".", "。"));
     title
         .as_deref()
         .into_iter()

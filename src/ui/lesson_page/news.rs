@@ -4,7 +4,7 @@ use super::playback::Motion;
 use super::{GOOD_MS, LessonPage};
 use crate::session::Advance;
 use crate::ui::notices::{Notice, Tone};
-use crate::ui::panels::story_column::PLAY_TAB;
+use crate::ui::panels::story_column::{PLAY_TAB, TASKS_TAB};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -17,7 +17,9 @@ impl LessonPage {
             Advance::Limit => self.notify(Tone::Info, strings.at_limit.to_owned()),
             Advance::Violation => self.announce_violation(),
             // The run goes on as soon as an act gives it something to do.
-            Advance::Reached if self.is_free() && self.panes.tab == PLAY_TAB => {
+            Advance::Reached
+                if self.is_free() && [PLAY_TAB, TASKS_TAB].contains(&self.panes.tab) =>
+            {
                 self.playback.motion = Motion::Waits
             }
             Advance::Reached | Advance::Budget | Advance::Story => {

@@ -25,7 +25,8 @@ pub struct Props {
     pub on: Callback<PlayAct>,
 }
 
-/// The conditions, and *Skip ahead* once the next one lacks only time.
+/// The conditions, and a button that hurries the run: to the end of the wait if the next one lacks only time, or else
+/// until one changes.
 #[component]
 pub fn Conditions(props: &Props) -> Html {
     let strings = PlayStrings::of(use_prefs().lang());
@@ -40,6 +41,7 @@ pub fn Conditions(props: &Props) -> Html {
         .filter_map(|condition| condition.met_at)
         .max()
         .filter(|_| unmet().next().is_some_and(|first| first.met_at.is_some()));
+    let task = props.task;
     let row = |condition: &TaskCondition| {
         let (sign, word) = if condition.is_met {
             (Sign::Holds, strings.met)
@@ -58,6 +60,10 @@ pub fn Conditions(props: &Props) -> Html {
             if let Some(at) = met_at {
                 <button type="button" class="btn btn--primary" data-role="skip" onclick={props.on.reform(move |_: MouseEvent| PlayAct::SkipTo(at))}>
                     { icon(Sign::Next) }{ strings.skip }
+                </button>
+            } else {
+                <button type="button" class="btn" data-role="to-change" onclick={props.on.reform(move |_: MouseEvent| PlayAct::SkipToChange(task))}>
+                    { icon(Sign::Next) }{ strings.skip_to_change }
                 </button>
             }
         }

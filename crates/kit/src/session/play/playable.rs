@@ -6,6 +6,7 @@ use crate::session::api::session::Session;
 use crate::session::lesson::declarations::TaskCondition;
 use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
+use engine::checks::Kind;
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
 
@@ -24,6 +25,8 @@ pub trait Playable {
     fn take_back(&mut self, step: u32, at: Micros);
     /// The conditions of a task as they stand; none unless the run has the task's settings.
     fn conditions(&self, task: &str, lang: Lang) -> Vec<TaskCondition>;
+    /// The time that the lesson's system takes to recover from a fault.
+    fn pace(&self) -> Micros;
 }
 
 impl Playable for dyn Session + '_ {
@@ -39,6 +42,10 @@ impl Playable for dyn Session + '_ {
 
     fn chart_in(&self, stretch: Stretch, lang: Lang) -> Option<Chart> {
         AnyRun::of(self)?.chart_in(Some(stretch), lang)
+    }
+
+    fn pace(&self) -> Micros {
+        AnyRun::of(self).map_or(Micros::ZERO, AnyRun::pace)
     }
 
     fn fork(&self) -> Option<Box<dyn Session>> {
@@ -67,14 +74,17 @@ impl Playable for dyn Session + '_ {
         let mut all = world.conditions(task, run.trace(), run.state.at.records, lang);
         if !goal.name.en.is_empty() {
             let name = goal.name.get(lang);
-            all.push(TaskCondition::new(
-                goal.is_met(),
-                say!(
-                    lang,
-                    "the property “{name}” is broken",
-                    "性质“{name}”被违反"
-                ),
-            ));
+            let mut properties = self.properties().into_iter();
+            let words =
+                match properties.any(|it| it.name == *goal.name && it.kind == Kind::Sometimes) {
+                    true => say!(lang, "this is seen: “{name}”", "出现这种情况：“{name}”"),
+                    false => say!(
+                        lang,
+                        "the property “{name}” is broken",
+                        "性质“{name}”被违反"
+                    ),
+                };
+            all.push(TaskCondition::new(goal.is_met(), words));
         }
         if let Some((span, since)) = goal.wait {
             let gone = since.map_or(Micros::ZERO, |since| (run.now - since).min(span));
