@@ -41,6 +41,7 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let trouble = counters.replica_ids().find_map(|id| Some((id, trouble(world, id, served == usize::from(all), lang)?)));
     let end = match trouble {
         Some((id, words)) => say!(lang, " R{id} {words}.", "R{id} {words}。"),
+        None if served == usize::from(all) => say!(lang, " Every client can count and read.", "每个客户端都能计数和读取。"),
         None => say!(lang, " {served} of {all} clients can count and read.", "{all} 个客户端中有 {served} 个能计数和读取。"),
     };
     Outlook::new(trouble.map(|(id, _)| id), spread + &end)

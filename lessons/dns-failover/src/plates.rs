@@ -195,6 +195,10 @@ fn page(world: &World<Dns>, user: &User, slot: &Slot<Dns>, lang: Lang) -> Piece 
             tint(Data::One(site)),
         ),
         Some(Outcome::NoSuchName) => Piece::Bad(say!(lang, "not found", "域名不存在")),
-        Some(_) => Piece::Bad(say!(lang, "no page {waited_s} s", "{waited_s} 秒无页面")),
+        Some(_) => Piece::Bad(say!(
+            lang,
+            "no page for {waited_s} s",
+            "{waited_s} 秒无页面"
+        )),
     }
 }

@@ -31,6 +31,10 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
         Some((1, block)) => say!(lang, "Clients can reach only one valid replica of file {}.", "客户端只能访问到文件 {} 的一个有效副本。", letter(block)),
         Some((count, _)) => say!(lang, "Clients can reach at least {count} valid replicas of each file.", "客户端能访问到每个文件的至少 {count} 个有效副本。"),
     };
+    let is_apart = |id: &NodeId| *id > name && is_awake(world, *id) && !talks(world, *id, name);
+    if has_client(name) && let Some(id) = world.ids().find(is_apart) {
+        sentence += &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - name.0);
+    }
     let (near, all) = (sound.only(&|id| talks(world, id, name)).size(), all.size());
     sentence += &say!(lang, " NN reaches {near} healthy data nodes of {all}.", "{all} 个数据节点中，NN 能联系到 {near} 个正常的。");
     if name_node(world).is_some_and(|it| it.safe_mode) {

@@ -151,7 +151,7 @@ impl Wording for HdfsLesson {
             Reply::Unreadable => say("no replica can be read", "没有可读的副本"),
             Reply::Failed => say("the whole pipeline failed", "整条流水线都已故障"),
             Reply::Refused => say("refused by the name node", "被名称节点拒绝"),
-            Reply::Busy => say("busy", "正忙"),
+            Reply::Busy => say("still busy", "上一件事还没做完"),
         } }
     }
     #[cfg(not(target_arch = "wasm32"))]

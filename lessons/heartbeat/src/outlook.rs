@@ -31,7 +31,10 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
     let (name, heard, all) = (HeartbeatLesson::name(world, monitor), heard(world, monitor), heartbeat.servers);
     let mut sentence = say!(lang, "{name} can hear {heard} of {all} servers.", "{name} 能听到 {all} 台服务器中的 {heard} 台。");
     let alive = || heartbeat.server_ids().filter(|id| !is_down(world, *id) && !is_stopped(world, *id));
-    sentence += &if let Some(id) = alive().find(|id| !hears(world, *id, monitor)) {
+    let unheard = || alive().filter(|id| !hears(world, *id, monitor));
+    sentence += &if let count @ 2.. = unheard().count() {
+        say!(lang, " {count} servers have not crashed, but to {name} their silence looks like a crash.", "有 {count} 台服务器并未崩溃，但在 {name} 看来，它们的静默与崩溃无异。")
+    } else if let Some(id) = unheard().next() {
         say!(lang, " S{id} has not crashed, but to {name} its silence looks like a crash.", "S{id} 并未崩溃，但在 {name} 看来，它的静默与崩溃无异。")
     } else if let Some(id) = alive().find(|id| !hears(world, monitor, *id)) {
         say!(lang, " Its answers cannot reach S{id}.", "它的答复到不了 S{id}。")

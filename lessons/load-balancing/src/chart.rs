@@ -13,9 +13,16 @@ const SHOWN: Micros = Micros::from_s(20);
 /// The share of failures refers to this much time.
 const WINDOW: Micros = Micros::from_s(2);
 
-fn failed_pct(past: &Past<'_>, at: Micros) -> u32 {
+/// The share of failures in the window that ends then, if any request ended in it.
+fn share(past: &Past<'_>, at: Micros) -> Option<u32> {
     let [ended, failed] = [0, 1].map(|k| past.at(at)[k].saturating_sub(past.at(at - WINDOW)[k]));
-    (100 * failed / ended.max(1)).min(100)
+    Some((100 * failed).checked_div(ended)?.min(100))
+}
+
+/// While no request ends, the share stays as it was, for at most the time shown: silence is no recovery.
+fn failed_pct(past: &Past<'_>, at: Micros) -> u32 {
+    let mut earlier = (0..SHOWN.0 / EVERY.0).map(|back| at - Micros(back * EVERY.0));
+    earlier.find_map(|at| share(past, at)).unwrap_or(0)
 }
 
 /// The queue is a mean over the last second, because it changes with every request.
@@ -41,7 +48,7 @@ pub fn chart(capacity: u16, past: &Past<'_>, lang: Lang) -> Chart {
         },
         ChartLine {
             label: lang.pick("failures", "失败率"),
-            value: format!("{failed} %"),
+            value: share(past, past.now).map_or("–".to_owned(), |now| format!("{now} %")),
             tint: FAILED,
             stroke: Stroke::Plain,
             points: past.points(SHOWN, &|at| f64::from(failed_pct(past, at)) / 100.0),
@@ -51,8 +58,8 @@ pub fn chart(capacity: u16, past: &Past<'_>, lang: Lang) -> Chart {
         title: say!(lang, "queues and failures", "队列与失败"),
         words: say!(
             lang,
-            "The longest queue has length {longest}, and {failed} % of requests fail.",
-            "最长队列的长度为 {longest}，请求失败率为 {failed}%。"
+            "The longest queue has length {longest}, and {failed} % of the latest requests failed.",
+            "最长队列的长度为 {longest}，最近的请求中有 {failed}% 失败。"
         ),
         table: lines
             .iter()

@@ -4,25 +4,9 @@ use crate::protocol::{Mode, Paxos, Roles, Variant};
 use crate::story::leads;
 use crate::view::{name, names};
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, Power, World};
+use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-
-/// Unlike [`kit::running`], this leaves out a paused node, and includes one that is about to start.
-fn is_awake(world: &World<Paxos>, id: NodeId) -> bool {
-    world
-        .slot(id)
-        .is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
-}
-
-fn hears(world: &World<Paxos>, from: NodeId, to: NodeId) -> bool {
-    is_awake(world, from)
-        && is_awake(world, to)
-        && (from == to || world.network().cut(from, to).is_none())
-}
-
-fn talks(world: &World<Paxos>, one: NodeId, other: NodeId) -> bool {
-    hears(world, one, other) && hears(world, other, one)
-}
+use kit::{hears, is_awake, talks};
 
 fn acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
     paxos.acceptors().filter(|id| is(*id)).count()
@@ -71,6 +55,9 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     let able: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
     let who = names(paxos, &able, lang);
     let mut sentence = match (able.iter().map(|id| reach(*id)).min(), paxos.mode) {
+        (Some(least), Mode::Single) if least == all => say!(lang,
+            "A ballot needs {need} of {all} acceptors. {who} can reach them all.",
+            "一轮提案需要 {all} 个接受者中的 {need} 个。{who} 能联系上全部接受者。"),
         (Some(least), Mode::Single) => say!(lang,
             "A ballot needs {need} of {all} acceptors. {who} can reach at least {least}, enough to complete one.",
             "一轮提案需要 {all} 个接受者中的 {need} 个。{who} 至少能联系上 {least} 个，足以完成提案。"),
@@ -90,7 +77,10 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     };
     let is_deaf = |id: &NodeId| paxos.roles(*id) != Roles::ALL && acceptors(paxos, &|from| hears(world, from, *id)) < votes;
     if !able.is_empty() && let Some(id) = paxos.learners().find(is_deaf) {
-        sentence += &say!(lang, " But {} cannot hear a quorum.", "但 {} 收不到法定人数的投票。", name(paxos, id));
+        sentence += &match is_awake(world, id) {
+            true => say!(lang, " But {} cannot hear a quorum.", "但 {} 收不到法定人数的投票。", name(paxos, id)),
+            false => say!(lang, " But {} is not running, and learns nothing.", "但 {} 没有在运行，无法得知结果。", name(paxos, id)),
+        };
     }
     Outlook::new(None, sentence)
 }

@@ -37,7 +37,7 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
     } else if is_wiped(world, book, first) {
         say!(lang, "has lost its disk", "丢失了磁盘")
     } else if disk(world, first).is_some_and(|disk| disk.seen.number < *number) && !hears(world, server.keeper(), first) {
-        say!(lang, "has not heard of view {number}", "还不知道视图 {number}")
+        say!(lang, "cannot get view {number} from the view service", "无法从视图服务得到视图 {number}")
     } else if let Some((from, to)) = gap(world, book) {
         let is_hasty = server.wait != Wait::All || server.variants.has(Variant::AckEarly) || server.variants.has(Variant::MajorityEnough);
         // The tail answers by itself, so a chain needs only the way down.

@@ -1,6 +1,6 @@
 //! The live strip under the stage: the sound modules, the number needed, and the outages.
 
-use super::parts::{Plant, can_serve, count, front, is_sound, is_up, unavailability};
+use super::parts::{Plant, count, front, is_available, is_sound, unavailability};
 use super::view::{BAD, GOOD};
 use crate::protocol::{Front, Redundancy};
 use engine::i18n::{Lang, say};
@@ -12,8 +12,11 @@ use kit::session::{Past, Sampling};
 pub const SAMPLING: Sampling<Redundancy> = Sampling {
     every: Micros::from_ms(100),
     read: |world| {
-        let serves = can_serve(world) && is_up(world, world.protocol().front());
-        [count(world, is_sound).into(), (!serves).into(), 0]
+        [
+            count(world, is_sound).into(),
+            (!is_available(world)).into(),
+            0,
+        ]
     },
 };
 
@@ -42,7 +45,11 @@ fn title(world: &Plant, lang: Lang) -> String {
     };
     let share = served_percent(front);
     let Some(theory) = long_run_percent(world.protocol()) else {
-        return say!(lang, "{share} % of requests served", "请求成功率 {share}%");
+        return say!(
+            lang,
+            "{share} % of answers are successes",
+            "答复中有 {share}% 成功"
+        );
     };
     say!(
         lang,

@@ -21,7 +21,7 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
         _ if !is_awake(world, front) => return Outlook::new(Some(front), say!(lang,
             "The front end is not running, so no request can be served, however many modules work.", "前端没有运行，无论多少模块完好，都无法处理请求。")),
         _ if plant.is_standby => standby(world, lang),
-        margin => say!(lang, "F can get results from {some} of {all} modules and needs {needed}, {}.", "F 能从 {some}/{all} 个模块得到结果，需要 {needed} 个，{}。",
+        margin => say!(lang, "F can get results from {some} of {all} modules and needs {needed}, {}.", "F 能从 {all} 个模块中的 {some} 个得到结果，需要 {needed} 个，{}。",
             match margin {
                 None => say!(lang, "so it has too few", "已经不够"),
                 Some(0) => say!(lang, "so it cannot lose another", "不能再少"),

@@ -84,6 +84,15 @@ pub fn can_serve(world: &Plant) -> bool {
     }) >= world.protocol().needed
 }
 
+/// Whether the front end runs, and enough of those modules can exchange messages with it.
+pub fn is_available(world: &Plant) -> bool {
+    count(world, |world, id| {
+        is_active(world, id)
+            && is_sound(world, id)
+            && kit::talks(world, id, world.protocol().front())
+    }) >= world.protocol().needed
+}
+
 /// The long-run share of time with fewer than k of n modules, from the birth-death chain of failures and repairs.
 /// `ratio` is MTTR / MTTF. There is at least one crew.
 pub fn unavailability((k, n): (u16, u16), crews: u16, ratio: f64) -> f64 {

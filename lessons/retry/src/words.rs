@@ -28,7 +28,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             ("price {price}", "价格 {price}"), {full()};
         Message::Answer { answer: Answer::Queued, .. } => Data Answers "Q" "client::on_answer" ("accepted", "已受理"), {full()};
         Message::Answer { answer: Answer::Busy { .. }, .. } => Client Answers "no" "client::on_answer" ("too busy", "太忙"), {full()};
-        Message::Report { .. } => Control Asks "!" "on_report" ("failed", "上报故障"), {full()};
+        Message::Report { .. } => Control Asks "!" "on_report" ("failure report", "上报故障"), {full()};
         Message::Recorded { .. } => Control Answers "ok" "client::on_client_message" ("logged", "已记录"), {full()};
     }}
 }

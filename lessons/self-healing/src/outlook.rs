@@ -68,6 +68,7 @@ pub fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<&'static str
         Mode::Reconcile if lacks(STORE) => lang.pick("no store: no new plans", "没有存储：没有新计划"),
         Mode::Supervisor | Mode::Probes if nodes.iter().all(|id| healing.parent(*id).is_none_or(lacks)) && has_worker =>
             lang.pick("nobody can restart workers", "无人能重启工作进程"),
+        Mode::Supervisor if !is_awake(world, ROOT) => lang.pick("the root is not running", "根监督者未运行"),
         Mode::Supervisor if lacks(ROOT) => lang.pick("cut off from the root", "联系不上根监督者"),
         Mode::Probes if has_worker && lacks(healing.database()) => lang.pick("no database: none is ready", "没有数据库：无法就绪"),
         _ => return None,

@@ -216,7 +216,8 @@ fn arrows(sketch: &mut Sketch, lanes: &[Lane], (from, to): (usize, usize), words
             sketch.text(x2, tip, Align::Middle, head, tint);
             if let Some(lang) = words {
                 let x = x1.max(x2) + 10;
-                sketch.text(x, y, Align::Start, lang.pick(en, zh), tint);
+                // Payments that cross have their words one above the other.
+                sketch.text(x, y + 7 * side, Align::Start, lang.pick(en, zh), tint);
             }
             sketch.sight(Sight::Arrow(from, to), x2, y, 7.0);
         }

@@ -1,7 +1,9 @@
 //! The stage in words: where the nodes stand, and what their plates say.
 
 use super::{ballot, dots, names, strip, tint};
-use crate::protocol::{Client, Command, Decree, Disk, Machine, Mode, Paxos, Phase, Roles, Timer};
+use crate::protocol::{
+    Client, Command, Decree, Disk, Machine, Mode, Paxos, Phase, Roles, Timer, Variant,
+};
 use crate::story::chosen;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
@@ -122,7 +124,7 @@ pub fn facts(
         facts.push(log(paxos, disk, lang));
         let proposer = machine.filter(|_| roles.proposer);
         facts.extend(proposer.and_then(|machine| leading(slot, machine, lang)));
-        facts.extend(roles.acceptor.then(|| promise(disk, machine, lang)));
+        facts.extend(roles.acceptor.then(|| promise(paxos, disk, machine, lang)));
         return facts;
     }
     let known = disk.ledger.get(&1).copied();
@@ -137,7 +139,7 @@ pub fn facts(
     let vote = disk.votes.get(&1);
     let value = vote.map(|vote| vote.decree);
     let voted = holding("vote", lang.pick("vote", "已接受"), value, lang).on_disk();
-    let promised = promise(disk, machine, lang);
+    let promised = promise(paxos, disk, machine, lang);
     if let Some(vote) = vote {
         let label = lang.pick("in ballot", "接受时的编号");
         let ballot = Fact::words("in", label, vote.ballot.to_string()).on_disk();
@@ -148,11 +150,11 @@ pub fn facts(
     facts
 }
 
-fn promise(disk: &Disk, machine: Option<&Machine>, lang: Lang) -> Fact {
+fn promise(paxos: &Paxos, disk: &Disk, machine: Option<&Machine>, lang: Lang) -> Fact {
     let promised = machine.map_or(disk.promised, |machine| machine.promised);
     let words = joined(ballot(promised), "");
     let fact = Fact::words("promised", lang.pick("promised", "已承诺"), words);
-    match promised == disk.promised {
+    match promised == disk.promised && !paxos.variants.has(Variant::PromiseForgotten) {
         true => fact.on_disk(),
         false => fact,
     }

@@ -2,7 +2,7 @@
 
 use super::{BAD, VERSIONS};
 use crate::chart::served_percent;
-use crate::parts::{Plant, can_serve, count, front, is_ready, is_sound, is_up};
+use crate::parts::{Plant, can_serve, count, front, is_available, is_ready, is_sound, is_up};
 use crate::protocol::{Front, Message, Module, Node, Redundancy, State, Timer, priority};
 use crate::words::{cause, letter};
 use engine::i18n::{Lang, say};
@@ -206,7 +206,7 @@ fn of_front(world: &Plant, front: &Front, lang: Lang) -> Vec<Fact> {
             of_all(count(world, is_sound)),
         ),
     };
-    let service = match can_serve(world) {
+    let service = match is_available(world) {
         true => Piece::Good(say!(lang, "available", "可用")),
         false => Piece::Bad(say!(lang, "outage", "中断")),
     };

@@ -128,7 +128,7 @@ fn books(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     if slot.disk.charges > asked {
         charges.push(Piece::Bad(say!(lang, "a double charge", "重复扣款")));
     } else if service.is_some_and(|service| service.duplicates > 0) {
-        charges.push(Piece::Good(say!(lang, "no second charge", "没有重复扣款")));
+        charges.push(Piece::Good(say!(lang, "none twice", "没有重复扣款")));
     }
     vec![
         Fact::new("keys", lang.pick("keys", "键"), keys).on_disk(),
