@@ -154,7 +154,11 @@ impl Desk {
         let row = |effect: &ToldEffect| {
             html! {
                 <li data-kind={effect.kind}>
-                    { self.line_link(effect.line, step) }
+                    if effect.line.is_some() {
+                        { self.line_link(effect.line, step) }
+                    } else {
+                        <span class="debugger__line">{ self.lang.pick("no line", "无行号") }</span>
+                    }
                     <span>
                         { folded(&effect.words, self.lang) }
                         <code translate="no" class="debugger__code">{ effect.line.and_then(|line| self.code(line)) }</code>
