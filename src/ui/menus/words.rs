@@ -76,7 +76,7 @@ texts! {
     /// A cure.
     RESUME: "Resume", "继续运行";
     /// A node fault.
-    SKEW: "Set the clock by", "拨动时钟";
+    SKEW: "Move the clock ahead by", "把时钟拨快";
     /// A node fault.
     DRIFT: "Speed the clock up by", "时钟走快";
     /// A cure.
