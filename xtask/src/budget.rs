@@ -109,7 +109,10 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
         first.iter().cloned().chain(chunks).collect()
     };
     [
-        (Budget::Linked, with(&[plan::ACTIONS, plan::LINKS, "tools"])),
+        (
+            Budget::Linked,
+            with(&[plan::ACTIONS, plan::LINKS, plan::TOOLS]),
+        ),
         (Budget::Task, with(&[plan::ACTIONS, plan::PANELS])),
         (Budget::First, first),
         (Budget::Whole, whole),

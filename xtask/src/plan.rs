@@ -26,11 +26,13 @@ pub const LINKS: &str = "links";
 pub const WORKSHOP: &str = "workshop";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
 pub const ACTIONS: &str = "actions";
+/// The chunk of menus, dialogs, presenter mode and frames.
+pub const TOOLS: &str = "tools";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
 const NO_LESSONS: [&str; 8] = [
-    HOME, ACTIONS, PANELS, LINKS, WORKSHOP, CLASS, "pages", "tools",
+    HOME, ACTIONS, PANELS, LINKS, WORKSHOP, CLASS, "pages", TOOLS,
 ];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
@@ -94,9 +96,12 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         // It takes a copy of what it shares.
         if others.remove(ACTIONS) {
             homes.insert(ACTIONS);
-            // Only an action opens the panels, so they need no copy.
-            if others.len() == 1 {
-                others.remove(PANELS);
+            // Only an action opens the panels and the tools, so they need no copy.
+            if others
+                .iter()
+                .all(|name| [PANELS, TOOLS].contains(&name.as_str()))
+            {
+                others.clear();
             }
         }
         if !others.is_empty() {
@@ -169,7 +174,7 @@ fn wanted(chunk: &str) -> Vec<&str> {
         HOME | LINKS => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | LAB => vec![SHARED, BASE, LINKS, PARTS],
-        PANELS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
+        PANELS | TOOLS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         CLASS => vec![SHARED, BASE, LINKS, PARTS, FACES, WORKSHOP],
         _ if NO_LESSONS.contains(&chunk) => vec![SHARED, BASE, LINKS, PARTS, FACES],
         _ => match chunk.strip_suffix(LAB_OF) {
@@ -298,10 +303,14 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     fn the_first_action_waits_for_one_chunk() {
         assert_eq!(homes(&[ACTIONS, "home", "tools"], false), "actions base");
         assert_eq!(homes(&[ACTIONS, "raft"], false), "actions raft");
-        assert_eq!(homes(&[ACTIONS, "tools"], true), SHARED);
+        assert_eq!(homes(&[ACTIONS, "pages"], true), SHARED);
         assert_eq!(wanted(ACTIONS), [SHARED]);
-        assert_eq!(homes(&[ACTIONS, PANELS], false), ACTIONS);
-        assert!(wanted(PANELS).contains(&ACTIONS));
+        assert_eq!(homes(&[ACTIONS, PANELS, TOOLS], false), ACTIONS);
+        assert!(
+            [PANELS, TOOLS]
+                .iter()
+                .all(|it| wanted(it).contains(&ACTIONS))
+        );
     }
 
     #[test]

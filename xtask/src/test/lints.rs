@@ -47,8 +47,10 @@ pub fn wasm(tree: &Tree, depth: Depth) -> Outcome {
         return whole;
     }
     let mut split = tree.command("cargo");
-    split.args(["clippy", "--package", "netsplit", "--target", TARGET]);
-    whole.and_then(|| warnings(split.args(["--bins", "--features", "split"]), depth))
+    split.args(["clippy", "--target", TARGET, "--no-deps"]);
+    // Only these two have such lines.
+    split.args(["--package", "netsplit", "--package", "netsplit-kit"]);
+    whole.and_then(|| warnings(split.args(["--features", "split"]), depth))
 }
 
 /// ESLint and `tsc --checkJs`. Their versions are pinned, so what they find always fails.
