@@ -61,7 +61,7 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
 pub fn side(world: &World<Dns>, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let dns = world.protocol();
     let lacks = |job, wanted: &dyn Fn(NodeId) -> bool| {
-        let here = || dns.ids(job).filter(|id| nodes.contains(id));
+        let here = || dns.ids(job).filter(|id| nodes.contains(id) && is_awake(world, *id));
         here().next().is_some() && !here().any(|id| world.ids().any(|other| wanted(other) && talks(world, id, other)))
     };
     let is = |job| move |id| dns.job(id).0 == job;

@@ -42,7 +42,7 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
         _ => say!(lang, " Only {ordering} can use the database.", "只有 {ordering} 台能访问数据库。"),
     };
     if is_blind {
-        sentence += lang.pick("  Without health checks, requests still go to servers that cannot serve.", "没有健康检查，请求仍可能发往其余服务器。");
+        sentence += lang.pick(" Without health checks, requests can still go to servers that cannot serve.", "没有健康检查，请求仍可能发往不能服务的服务器。");
     }
     sentence
 }

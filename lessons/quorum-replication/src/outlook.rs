@@ -33,7 +33,7 @@ pub fn can(world: &World<Quorums>, me: NodeId, is_near: &dyn Fn(NodeId) -> bool)
 
 /// What narrows the margin, the most important first.
 #[rustfmt::skip]
-fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 5] {
+fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     let (quorums, all) = (world.protocol(), world.protocol().homes);
     let awake = || quorums.home_ids().filter(|id| is_awake(world, *id));
     let reach = |me| quorums.home_ids().filter(|id| talks(world, me, *id)).count();
@@ -44,6 +44,7 @@ fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 5] {
     let mut clients = quorums.client_ids().filter(|id| is_awake(world, *id));
     let apart = clients.find_map(|client| Some((client, awake().find(|id| !talks(world, client, *id))?)));
     [
+        quorums.client_ids().find(|id| !is_awake(world, *id)).map(|id| say!(lang, " {} is not running, and sends no requests.", "{} 没有在运行，不会发出请求。", name(quorums, id))),
         awake().find(|id| is_refilling(world, *id)).map(|id| say!(lang, " S{id}'s new disk does not count for reads yet.", "S{id} 的新磁盘还不参与读取。")),
         ahead.map(|id| say!(lang, " S{id}'s clock is ahead, so its writes can beat later ones.", "S{id} 的时钟偏快，它的写入可能盖过更晚的写入。")),
         weakest.map(|id| match reach(id) {

@@ -26,20 +26,23 @@ fn read(world: &World<Monitoring>) -> Sample {
     })
 }
 
-/// The share of requests that failed in a window that ends then. As in the monitor's rules, time before the run
-/// counts as time without failures.
-fn share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
+/// The share of requests that failed in a window that ends then.
+fn failed(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
     let (now, before) = (past.at(at), past.at(at - window));
     let grown = |k: usize| f64::from(now[k].saturating_sub(before[k]));
-    let covered = at.min(window).0 as f64 / window.0 as f64;
-    (grown(1) / grown(0).max(1.0)).min(1.0) * covered
+    (grown(1) / grown(0).max(1.0)).min(1.0)
+}
+
+/// That share as the monitor's rules see it: time before the run counts as time without failures.
+fn share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
+    failed(past, at, window) * (at.min(window).0 as f64 / window.0 as f64)
 }
 
 /// The users' failures of late, and the fullest disk where disks fill up.
 #[rustfmt::skip]
 pub fn gauges(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
     let gauge = |en, zh, value| Gauge::new(lang.pick(en, zh), value, lang.pick(" %", "%"), 5);
-    let mut gauges = vec![gauge("The 2-second failure rate", "最近 2 秒的请求失败率", (share(past, past.now, WINDOW) * 100.0 + 0.5) as u32)];
+    let mut gauges = vec![gauge("The 2-second failure rate", "最近 2 秒的请求失败率", (failed(past, past.now, WINDOW) * 100.0 + 0.5) as u32)];
     gauges.extend(monitoring.disks.map(|_| gauge("Use of the fullest disk", "最满磁盘的用量", past.here()[2] / 10_000)));
     gauges
 }

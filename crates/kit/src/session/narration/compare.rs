@@ -390,22 +390,20 @@ impl Comparison<'_> {
         matches!(self.act.first(), Input::Message(_, MessageFault::Delay(_)))
     }
 
-    /// When one run first has an answer or a Major note that the other has at another time, or not at all.
+    /// When one run first has an answer or a note that the other has at another time, or not at all.
     pub fn first_shift(&self) -> Option<Micros> {
         let first_in = |run: &Observed, other: &Observed| {
             let answers = run.calls.iter().filter_map(|call| {
-                let (at, twin) = (call.end.as_ref()?.at, self.counterpart(call, other)?);
-                twin.end
-                    .as_ref()
-                    .is_none_or(|end| end.at != at)
-                    .then_some(at)
+                let (at, twin) = (call.end.as_ref()?.at, self.counterpart(call, other));
+                let end = twin.and_then(|twin| twin.end.as_ref());
+                end.is_none_or(|end| end.at != at).then_some(at)
             });
             let has_twin = |note: &Note| {
                 let mut notes = other.notes.iter();
                 notes.any(|it| (it.at, it.node) == (note.at, note.node) && it.words == note.words)
             };
             let mut notes = run.notes.iter();
-            let note = notes.find(|note| note.rank == Rank::Major && !has_twin(note));
+            let note = notes.find(|note| !has_twin(note));
             answers.chain(note.map(|note| note.at)).min()
         };
         let firsts = [

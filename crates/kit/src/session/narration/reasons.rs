@@ -98,7 +98,7 @@ fn weighed(voice: Voice, record: &Head, own_from: u32) -> Option<(u8, String)> {
                 say!(
                     lang,
                     "A copy of “{label}” reaches {to}.",
-                    "“{label}”的副本送到了 {to}。"
+                    "复制出的“{label}”送到了 {to}。"
                 ),
             ));
         }

@@ -86,7 +86,7 @@ pub struct Narration {
     told: Vec<Finding>,
     /// When the runs first differ in more than the messages that the act struck.
     first_change: Option<Micros>,
-    /// When they first differ in the time or the number of answers or Major notes.
+    /// When they first differ in the time or the number of answers or notes.
     first_shift: Option<Micros>,
 }
 

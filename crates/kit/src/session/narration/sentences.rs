@@ -138,7 +138,7 @@ impl Voice<'_> {
             (Input::Message(_, MessageFault::Duplicate), false) => say!(
                 lang,
                 "The copy of “{label}” reaches {to}.",
-                "“{label}”的副本送到了 {to}。"
+                "复制出的“{label}”送到了 {to}。"
             ),
             (Input::Message(..), false) => say!(
                 lang,
