@@ -153,6 +153,44 @@ fn a_harmless_act_changes_nothing_though_it_shifts_later_draws() {
 }
 
 #[test]
+fn a_client_that_crashes_is_told_to_lose_its_answer() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "request C1 pay 5");
+    wait(&mut *run, 1);
+    act(&mut *run, "crash C1");
+    let report = told_after(&mut *run, 2_000);
+    assert_says(&sentences(&report), &["C1 crashed before the answer to"]);
+}
+
+#[test]
+fn cuts_between_two_groups_are_named_by_the_groups() {
+    for (cuts, title) in [
+        (
+            "S1-S3; cut S1-S4; cut S2-S3; cut S2-S4",
+            "You cut S1 and S2 off from S3 and S4",
+        ),
+        ("S3-S1; cut S1-S4", "You cut S1 off from S3 and S4"),
+        ("S1-S3; cut S1-S4; cut S2-S3", "You cut 3 links"),
+        ("S1-S2; cut S2-S3; cut S1-S3; cut S4-S5", "You cut 4 links"),
+    ] {
+        let mut run = led();
+        act(&mut *run, &format!("cut {cuts}"));
+        assert_eq!(told_after(&mut *run, 0).title, title);
+    }
+}
+
+#[test]
+fn where_answers_are_only_counted_only_the_totals_are_said_to_stay() {
+    let mut run = open("load-balancing", &[]);
+    wait(&mut *run, 100);
+    act(&mut *run, "cut S1-S2");
+    let ending = told_after(&mut *run, 500)
+        .ending
+        .expect("servers do not talk to each other");
+    assert_says(&ending, &["No clear change in the totals so far."]);
+}
+
+#[test]
 fn a_lost_reply_is_charged_twice_without_a_key_and_why_says_so_in_five_sentences() {
     let entry = lessons::find("retry").expect("the lesson is on the map");
     let variant = entry.variants().next().expect("it has a variant").value;

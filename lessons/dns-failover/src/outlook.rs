@@ -70,7 +70,7 @@ pub fn side(world: &World<Dns>, nodes: &[NodeId], lang: Lang) -> Option<&'static
         () if lacks(Job::User, &is(Job::Resolver)) => lang.pick("users reach no resolver", "用户连不上解析器"),
         () if lacks(Job::Resolver, &is(Job::NameServer)) => lang.pick("cached addresses only", "只剩缓存的地址"),
         () if lacks(Job::NameServer, &|id| id == PRIMARY) => lang.pick("no primary: no changes", "没有主服务器：无法更新"),
-        () if lacks(Job::Site, &is(Job::Checker)) && dns.checkers > 0 => lang.pick("no checker reaches a site", "检查器探测不到站点"),
+        () if lacks(Job::Site, &is(Job::Checker)) && dns.checkers > 0 => lang.pick("no checker reaches here", "检查器探测不到这一侧"),
         () => return None,
     })
 }

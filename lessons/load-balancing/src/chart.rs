@@ -30,7 +30,7 @@ fn failed_pct(past: &Past<'_>, at: Micros) -> u32 {
 pub fn gauges(past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
     let queued: u32 = (0..5).map(|back| past.at(past.now - Micros(back * EVERY.0))[2]).sum();
     vec![
-        Gauge::new(lang.pick("Failed requests", "请求失败率"), failed_pct(past, past.now), " %", 5),
+        Gauge::new(lang.pick("Failed requests", "请求失败率"), failed_pct(past, past.now), lang.pick("\u{a0}%", "%"), 5),
         Gauge::new(lang.pick("The longest queue", "最长队列的长度"), (queued + 2) / 5, "", 3),
     ]
 }

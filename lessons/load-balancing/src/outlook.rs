@@ -30,8 +30,8 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
     let demand = (1_000_000 / it.gap.0 * entries.len() as u64).div_ceil(it.users.into());
     let mut sentence = match able {
         0 => return say!(lang, "No server can serve requests.", "没有服务器能处理请求。"),
-        _ => say!(lang, "{able} of {all} servers can serve, up to {most} requests a second; the usual load is about {demand}.",
-            "{all} 台服务器中有 {able} 台能提供服务，每秒最多处理 {most} 个请求，平常的负载约为每秒 {demand} 个。"),
+        _ => say!(lang, "{able} of {all} servers can serve, up to {most} requests a second; users usually send about {demand}.",
+            "{all} 台服务器中有 {able} 台能提供服务，每秒最多处理 {most} 个请求，用户平常每秒约发出 {demand} 个。"),
     };
     if slow > 0 {
         sentence += &say!(lang, " {slow} of them can only answer late.", "其中 {slow} 台答复迟缓。");

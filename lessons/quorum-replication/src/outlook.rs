@@ -52,7 +52,10 @@ fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
             near => say!(lang, " S{id} reaches {near} of {all} replicas, counting itself.", "S{id} 连同自己能联系到 {all} 个副本中的 {near} 个。"),
         }),
         quorums.spare_ids().find(|id| !is_awake(world, *id)).map(|id| say!(lang, " Stand-in S{id} is not running.", "替补 S{id} 没有在运行。")),
-        apart.map(|(client, id)| say!(lang, " {} cannot talk with S{id}.", "{} 无法与 S{id} 通信。", name(quorums, client))),
+        apart.map(|(client, id)| match (0..quorums.coordinators()).any(|server| talks(world, client, NodeId(server))) {
+            true => say!(lang, " {} cannot talk with S{id}.", "{} 无法与 S{id} 通信。", name(quorums, client)),
+            false => say!(lang, " {} cannot talk with any server.", "{} 无法与任何服务器通信。", name(quorums, client)),
+        }),
     ]
 }
 

@@ -186,7 +186,12 @@ fn findings(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Vec<Fac
     }
     let servers = || monitoring.server_ids().zip(&monitor.targets);
     let name = |id| MonitoringLesson::name(world, id);
-    let health = match servers().find(|(_, target)| !is_healthy(target)) {
+    let failing = || servers().filter(|(_, target)| !is_healthy(target));
+    let health = match failing().next() {
+        Some(_) if failing().count() > 1 => judged(
+            true,
+            say!(lang, "{} fail", "{} 台未通过", failing().count()),
+        ),
         Some((id, _)) => judged(true, say!(lang, "{} fails", "{} 未通过", name(id))),
         None if servers().any(|(_, target)| target.samples.is_empty()) => {
             vec![Piece::Words(say!(lang, "asking", "询问中"))]

@@ -28,8 +28,9 @@ pub(super) enum Difference {
     Added(RecordId),
     /// Only the run without the act has this note.
     Missing(RecordId),
-    /// Only the run without the act answers the request that it began with this record.
-    Unanswered(RecordId),
+    /// Only the run without the act answers the request that it began with this record. In the other, its client has
+    /// crashed (true), or waits.
+    Unanswered(RecordId, bool),
     /// A request ends like this, and without the act like that.
     Changed(RecordId, RecordId),
     /// This answer or note comes without the act too, at that time.
@@ -70,7 +71,7 @@ impl Finding {
     pub fn is_absence(&self) -> bool {
         matches!(
             self.difference,
-            Difference::Missing(_) | Difference::Unanswered(_)
+            Difference::Missing(_) | Difference::Unanswered(..)
         )
     }
 }
@@ -217,7 +218,7 @@ impl Comparison<'_> {
                     .find(|note| Some(note.node) == finding.node && note.kind == finding.kind)?;
                 (Difference::Added(note.record), note.at)
             }
-            Difference::Unanswered(invoked) => {
+            Difference::Unanswered(invoked, _) => {
                 let call = self
                     .without
                     .calls
@@ -465,7 +466,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// A request that is answered without the act, while with it its client goes on waiting.
+    /// A request that is answered without the act, while with it its client goes on waiting or crashes.
     fn unanswered(&self, call: &Call) -> Option<Finding> {
         let end = call.end.as_ref().filter(|end| end.reply.is_some())?;
         let waits = match self.counterpart(call, self.with) {
@@ -479,9 +480,9 @@ impl Comparison<'_> {
                     Plain::Torn | Plain::Input(Input::Node(_, NodeFault::Crash))
                 )
         };
-        (waits && !self.with.records().any(has_crashed)).then(|| {
+        waits.then(|| {
             Finding::new(
-                Difference::Unanswered(call.invoked),
+                Difference::Unanswered(call.invoked, self.with.records().any(has_crashed)),
                 (end.at, call.client),
                 6,
                 "end",

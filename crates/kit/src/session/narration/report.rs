@@ -364,7 +364,7 @@ impl Narration {
         findings.dedup_by_key(|finding| finding.difference);
         let told = findings.into_iter().filter_map(|finding| {
             let record = match finding.difference {
-                Difference::Missing(_) | Difference::Unanswered(_) | Difference::Moved(..) => None,
+                Difference::Missing(_) | Difference::Unanswered(..) | Difference::Moved(..) => None,
                 Difference::Direct(id) | Difference::Added(id) | Difference::Changed(id, _) => {
                     Some(id)
                 }
@@ -412,11 +412,16 @@ impl Narration {
         if !is_all && self.first_change.is_some_and(|at| at <= known) {
             return None;
         }
+        // A lesson that counts its answers, and records none, can be compared only by those totals.
+        let is_counted = self.with.calls.is_empty()
+            && self.without.calls.is_empty()
+            && !self.with.gauges(self.with.run.now, lang).is_empty();
         let what = match is_all {
+            _ if is_counted => lang.pick("No clear change in the totals", "总体数字没有明显变化"),
             true => lang.pick("Nothing new", "没有新的情况"),
             false => lang.pick("Nothing else is new", "没有别的新情况"),
         };
-        let but = match self.first_shift.is_some_and(|at| at <= known) {
+        let but = match !is_counted && self.first_shift.is_some_and(|at| at <= known) {
             true => lang.pick(
                 ", apart from when or how often things happen",
                 "，只是事情发生的时间或次数有所不同",

@@ -214,13 +214,18 @@ impl Voice<'_> {
     }
 
     /// The same for the answer to a request.
-    fn unanswered(self, id: RecordId, span: Option<String>) -> Option<String> {
+    fn unanswered(self, id: RecordId, has_crashed: bool, span: Option<String>) -> Option<String> {
         let lang = self.lang;
         let (who, request) = (
             self.full_name(self.run.trace().head(id)?.node?),
             self.request(id)?,
         );
         Some(match span {
+            _ if has_crashed => say!(
+                lang,
+                "{who} crashed before the answer to “{request}” came. Without this act, it would have one by now.",
+                "{who} 在“{request}”的答复到来之前崩溃了；没有这个操作，答复已经到了。"
+            ),
             None => say!(
                 lang,
                 "{who} is still waiting for the answer to “{request}”. Without this act, it would have one by now.",
@@ -248,7 +253,7 @@ impl Voice<'_> {
             Difference::Direct(id) => self.direct(act, id).or_else(|| self.event(id))?,
             Difference::Added(id) => self.event(id)?,
             Difference::Missing(id) => without.missing(id, span)?,
-            Difference::Unanswered(id) => without.unanswered(id, span)?,
+            Difference::Unanswered(id, has_crashed) => without.unanswered(id, has_crashed, span)?,
             Difference::Changed(id, other) => {
                 let (event, usual) = (self.event(id)?, without.reply(other)?);
                 say!(

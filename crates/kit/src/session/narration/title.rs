@@ -16,6 +16,23 @@ const NAMES_MAX: usize = 4;
 /// The record of a message's sending is looked for among so many.
 const RECORDS_MAX: usize = 50_000;
 
+/// The two groups, the smaller first, if these links join every node of one to every node of the other.
+fn two_sides(links: &[(NodeId, NodeId)]) -> Option<[Vec<NodeId>; 2]> {
+    let across = |id: NodeId| -> Vec<NodeId> {
+        let own = links.iter().filter(|(a, b)| id == *a || id == *b);
+        own.map(|(a, b)| if id == *a { *b } else { *a }).collect()
+    };
+    let (a, b) = *links.first()?;
+    let (some, others) = (across(b), across(a));
+    let joins = |a, b| some.contains(a) && others.contains(b);
+    let is_whole = some.len() * others.len() == links.len()
+        && links.iter().all(|(a, b)| joins(a, b) != joins(b, a));
+    is_whole.then_some(match some.len() <= others.len() {
+        true => [some, others],
+        false => [others, some],
+    })
+}
+
 impl Voice<'_> {
     /// What an act did. `struck` is the node that its first input hit.
     pub(super) fn title(self, act: Act, struck: Option<NodeId>) -> String {
@@ -163,7 +180,6 @@ impl Voice<'_> {
 
     fn cuts(self, act: Act) -> String {
         let (lang, (pairs, is_both_ways)) = (self.lang, pairs(act));
-        let is_hub = |id: &NodeId| pairs.iter().all(|(a, b)| a == id || b == id);
         match (&pairs[..], is_both_ways) {
             ([(a, b)], true) => say!(lang, "cut {}", "切断了 {}", self.link(*a, *b)),
             ([(a, b)], false) => say!(
@@ -179,14 +195,8 @@ impl Voice<'_> {
                 "切断了 {} 条链路，其中有的是单向切断",
                 pairs.len()
             ),
-            _ => match [pairs[0].0, pairs[0].1].into_iter().find(is_hub) {
-                Some(hub) => {
-                    let others: Vec<NodeId> = pairs
-                        .iter()
-                        .map(|(a, b)| if *a == hub { *b } else { *a })
-                        .collect();
-                    self.apart(&[hub], &others)
-                }
+            _ => match two_sides(&pairs) {
+                Some([some, others]) => self.apart(&some, &others),
                 None => say!(lang, "cut {} links", "切断了 {} 条链路", pairs.len()),
             },
         }
