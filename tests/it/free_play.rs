@@ -9,7 +9,7 @@ use netsplit::session::words::{Act, NamesOf, parse};
 use netsplit::session::{Params, Session};
 use netsplit::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 
-const LAPTOP: Point = Point { x: 922.0, y: 492.0 };
+pub const LAPTOP: Point = Point { x: 922.0, y: 492.0 };
 
 pub fn open(id: &str, settings: &[(&'static str, i64)]) -> Box<dyn Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
@@ -65,7 +65,7 @@ fn strike(run: &mut dyn Session, words: &str, fault: MessageFault) {
 }
 
 /// What the page says so long after the last act.
-fn told_after(run: &mut dyn Session, ms: u64) -> Report {
+pub fn told_after(run: &mut dyn Session, ms: u64) -> Report {
     let mut narration = Narration::of(run, 0, None).expect("there is an act");
     let before = run.digest();
     assert!(narration.work(run.status().now, &|| false));
@@ -95,7 +95,7 @@ pub fn assert_says(text: &str, parts: &[&str]) {
     }
 }
 
-fn board(run: &dyn Session, size: Point, resting: bool) -> Board {
+pub fn board(run: &dyn Session, size: Point, resting: bool) -> Board {
     let (staging, mut layout) = (
         run.staging(Micros::from_ms(40), None, Lang::En),
         Layout::default(),
@@ -160,23 +160,6 @@ fn a_client_that_crashes_is_told_to_lose_its_answer() {
     act(&mut *run, "crash C1");
     let report = told_after(&mut *run, 2_000);
     assert_says(&sentences(&report), &["C1 crashed before the answer to"]);
-}
-
-#[test]
-fn cuts_between_two_groups_are_named_by_the_groups() {
-    for (cuts, title) in [
-        (
-            "S1-S3; cut S1-S4; cut S2-S3; cut S2-S4",
-            "You cut S1 and S2 off from S3 and S4",
-        ),
-        ("S3-S1; cut S1-S4", "You cut S1 off from S3 and S4"),
-        ("S1-S3; cut S1-S4; cut S2-S3", "You cut 3 links"),
-        ("S1-S2; cut S2-S3; cut S1-S3; cut S4-S5", "You cut 4 links"),
-    ] {
-        let mut run = led();
-        act(&mut *run, &format!("cut {cuts}"));
-        assert_eq!(told_after(&mut *run, 0).title, title);
-    }
 }
 
 #[test]

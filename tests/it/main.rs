@@ -28,6 +28,7 @@ mod history;
 mod hostile;
 mod hunt;
 mod listed;
+mod partitions;
 mod prose;
 mod published;
 mod released;

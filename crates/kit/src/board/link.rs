@@ -9,10 +9,18 @@ use std::rc::Rc;
 
 /// How far each direction of a link that is cut one way is from the middle.
 const LANE: f64 = 7.0;
+/// If more links than this cross a partition, their stubs would bury the stage, and the rift stands for them.
+const PARTED_MAX: usize = 12;
 
 /// The classes and the content of each link.
 pub fn draw(staging: &Staging, room: &Room, layout: &Layout) -> Vec<(String, Rc<str>)> {
     let links = &staging.scene.links;
+    let rifts = |link: &SceneLink| {
+        staging
+            .rift_on((link.a, link.b), link.way)
+            .zip(staging.rift_on((link.b, link.a), link.way.back()))
+    };
+    let has_stubs = links.iter().filter_map(rifts).count() <= PARTED_MAX;
     let one = |link: &SceneLink| {
         let mut class = "link".to_owned();
         for (is, more) in [
@@ -27,20 +35,19 @@ pub fn draw(staging: &Staging, room: &Room, layout: &Layout) -> Vec<(String, Rc<
         ] {
             class += if is { more } else { "" };
         }
-        let rifts = staging
-            .rift_on((link.a, link.b), link.way)
-            .zip(staging.rift_on((link.b, link.a), link.way.back()));
-        (class, markup(link, rifts, layout.letters).into())
+        let markup = markup(link, rifts(link), has_stubs, layout.letters);
+        (class, markup.into())
     };
     links.iter().map(one).collect()
 }
 
 /// A link across a partition ends at the rift, which is so far from each of its ends.
-fn markup(link: &SceneLink, rifts: Option<(f64, f64)>, reach: f64) -> String {
+fn markup(link: &SceneLink, rifts: Option<(f64, f64)>, has_stubs: bool, reach: f64) -> String {
     let (mut svg, whole) = (Svg::default(), curve(link.way));
     svg.path("link__hit", &whole);
     match (link.cut_ab, link.cut_ba, rifts) {
         (false, false, _) => svg.path("link__wire", &whole),
+        (true, true, Some(_)) if !has_stubs && !link.used => {}
         (true, true, Some((from_a, from_b))) => {
             let gap = 14.0 / link.way.from.distance(link.way.to).max(1.0);
             for (way, end) in [(link.way, from_a - gap), (link.way.back(), from_b - gap)]
