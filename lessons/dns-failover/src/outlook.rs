@@ -28,7 +28,7 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
         match some {
             _ if some == most => {}
             0 => all.push(say!(lang, "No {who} can {what}.", "没有{who}能{what}。")),
-            _ => all.push(say!(lang, "Only {some} of {most} {who}s can {what}.", "只有 {some}/{most} 的{who}能{what}。")),
+            _ => all.push(say!(lang, "Only {some} of {most} {who}s can {what}.", "{most} 个{who}中只有 {some} 个能{what}。")),
         }
         some == most
     };

@@ -29,7 +29,10 @@ impl Teaching for This {
         Some(outlook::outlook(world, lang))
     }
     fn gauges(_: &World<Dns>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
-        let name = lang.pick("The number of users without a page", "打不开页面的用户数");
+        let name = lang.pick(
+            "The number of users whose last visit failed",
+            "上次访问失败的用户数",
+        );
         vec![Gauge::new(name, past.here()[2], "", 1)]
     }
     fn conditions(task: &str, seen: &Seen<'_, Dns>, lang: Lang) -> Vec<TaskCondition> {
