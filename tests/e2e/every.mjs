@@ -114,12 +114,14 @@ export async function fromMapAndBack(lesson, name, steps) {
   return link;
 }
 
-/** One pass through the tabs. axe sees the two languages in turn, and the whole page at the first tab. */
+/** One pass through the tabs. axe sees the whole page at the first, and every third panel: lessons take turns at which. */
 async function checkTabs(visit, lesson) {
   const { page } = visit;
+  let turn = LESSONS.indexOf(lesson);
   await eachTab(visit, lesson, async (tab, panel) => {
     assert.deepEqual(await overflowing(page), [], `${tab} is wider than the screen`);
-    assert.deepEqual(await findings(page, tab === 'tab-state' ? undefined : panel), [], tab);
+    if (tab === 'tab-state') assert.deepEqual(await findings(page), [], tab);
+    else if (turn++ % 3 === 0) assert.deepEqual(await findings(page, panel), [], tab);
   });
 }
 

@@ -3,8 +3,8 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { TAGS } from './tags.mjs';
 
-/** The lessons that always get the thorough set: the first, the most used and the largest. */
-const THOROUGH = ['retry', 'raft', 'voting'];
+/** The lessons that always get the thorough set. `cargo xtask sweep` gives it to all. */
+const THOROUGH = ['raft'];
 
 /** The tags with which a test starts early. Most tests of a lesson are longer than the others. */
 const isLong = (tag) => tag === 'slow' || tag === 'firefox' || tag.startsWith('lesson:');

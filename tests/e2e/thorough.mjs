@@ -10,9 +10,8 @@ import { eachTab, fromMapAndBack, step } from './every.mjs';
 import { forEachLesson } from './lessons.mjs';
 import { letters } from './letters.mjs';
 import { tagged } from './tags.mjs';
+import { walkStories } from './walk.mjs';
 
-/** The lessons that trunk's build always holds. */
-const IN_EVERY_BUILD = ['retry', 'raft'];
 const PROJECTORS = [[1280, 720], [1920, 1080]];
 
 /** Runs axe on the whole page once, and then on each panel that was closed. */
@@ -52,11 +51,13 @@ async function checkHall(visits, { id }) {
 }
 
 export default forEachLesson(['thorough'], (lesson) => ({
+  'every card can be read in both languages on every screen': (visits) => walkStories(visits, lesson, { isThorough: true }),
+
   'Continue alone leads through it, in English': tagged(['firefox-only'], (visits) => eachStory(visits, lesson.id, 'en')),
 
   'Continue alone leads through it, in Chinese on a phone': (visits) => eachStory(visits, lesson.id, 'zh'),
 
-  'the map leads to it and back, and its link replays': tagged(IN_EVERY_BUILD.includes(lesson.id) ? ['brief'] : [], async (visits) => {
+  'the map leads to it and back, and its link replays': tagged(lesson.id === 'raft' ? ['brief'] : [], async (visits) => {
     await fromMapAndBack(await visits.visit({ ...AT_START, path: '', clock: true }), lesson.id, 20);
   }),
 

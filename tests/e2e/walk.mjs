@@ -1,5 +1,5 @@
-// One walk through the stories of a lesson. Every card is measured on a laptop, a phone and a projector, in both
-// languages. Each story is then replayed for its reading time. `NETSPLIT_FIGURES=1` prints what was measured.
+// One walk through the stories of a lesson. Every card is measured on a laptop, a phone and a projector, and in both
+// languages: the thorough walk takes both on each screen. Each story is then replayed for its reading time. `NETSPLIT_FIGURES=1` prints what was measured.
 
 import assert from 'node:assert/strict';
 import { LAPTOP } from './browser.mjs';
@@ -14,8 +14,8 @@ const PRESS_MS_MAX = 35_000;
 /** A window on the full screen cannot be resized. */
 const PREPARE = `globalThis.measure = ${measure}; Element.prototype.requestFullscreen = async () => {};`;
 
-/** Runs in the page: measures the card on this screen in the page's language, and then in the other one. */
-async function inBothLanguages({ size, isPresented }) {
+/** Runs in the page: measures the card on this screen in the page's language, in the other one, or in both. */
+async function inLanguages({ size, isPresented, languages }) {
   const root = document.documentElement;
   const until = async (what, isThere) => {
     if (!(await globalThis.fastForward(isThere, 5_000))) throw new Error(`${what} did not come.`);
@@ -34,15 +34,20 @@ async function inBothLanguages({ size, isPresented }) {
     });
   }
   await globalThis.settled();
-  const first = { lang: root.lang, ...globalThis.measure() };
+  const { lang } = root;
+  const first = languages === 'other' ? [] : [{ lang, ...globalThis.measure() }];
+  if (languages === 'same') return first;
   document.querySelector('[data-role=language]').click();
-  await until('The other language', () => root.lang !== first.lang && document.querySelector('.story__step'));
-  return [first, { lang: root.lang, ...globalThis.measure() }];
+  await until('The other language', () => root.lang !== lang && document.querySelector('.story__step'));
+  return [...first, { lang: root.lang, ...globalThis.measure() }];
 }
 
 /** Runs in the page: presses Continue if it is to, and says where the story then stands. */
-async function standing({ isPressed, most_ms }) {
+async function standing({ isPressed, isHurried, most_ms }) {
   const find = (selector) => document.querySelector(selector);
+  const speed = find('.transport__speed input');
+  if (isHurried) Object.assign(speed, { value: speed.max }).dispatchEvent(new InputEvent('input', { bubbles: true }));
+  await globalThis.settled();
   if (isPressed) find('.story__onward').click();
   if (!(await globalThis.fastForward(() => find('[data-role=run][data-playing=false]'), most_ms))) throw new Error('The run did not stop.');
   return {
@@ -60,26 +65,29 @@ class Walk {
   /** Each card begins on the screen of the last one. That saves a resize, and has Continue pressed on each in turn. */
   screens = [...SCREENS];
 
-  constructor(page) {
+  constructor(page, isThorough) {
     this.page = page;
+    this.isThorough = isThorough;
   }
 
   async measureCard(card, zones) {
     for (const screen of this.screens) {
       const { width, height } = screen.size;
       if (screen !== this.screens[0]) await this.page.setViewportSize({ width, height });
-      for (const seen of await this.page.evaluate(inBothLanguages, screen)) this.rows.push({ card, screen, zones, seen });
+      const one = screen === this.screens[1] ? 'other' : 'same';
+      const languages = this.isThorough ? 'both' : one;
+      for (const seen of await this.page.evaluate(inLanguages, { ...screen, languages })) this.rows.push({ card, screen, zones, seen });
     }
     this.screens.unshift(this.screens.pop());
   }
 
   /** Presses Continue from the start of a story to its end. Each press must lead to the next card that it declares. */
   async story({ cards, zones }, isAlive) {
-    const stand = (isPressed) => this.page.evaluate(standing, { isPressed, most_ms: PRESS_MS_MAX });
+    const stand = (isPressed, here) => this.page.evaluate(standing, { isPressed, isHurried: !this.isThorough && Boolean(here?.id), most_ms: PRESS_MS_MAX });
     let here = isAlive ? {} : await stand(false);
     for (const [place, card] of cards.entries()) {
       // A story that was chosen may stand at its first card already.
-      if (place > 0 || !here.id) here = await stand(true);
+      if (place > 0 || !here.id) here = await stand(true, here);
       assert.deepEqual([here.id, here.dots], [card, place + 1], `Continue did not lead to ${card}, but to ${here.id}`);
       await this.measureCard(card, zones);
     }
@@ -97,7 +105,7 @@ function assertLegible(id, rows) {
     const median = (key) => seen.map((it) => it[key]).sort((a, b) => a - b)[seen.length >> 1];
     const share = median('share');
     const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
-    if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { cards: seen.length / 2, share, letters, controls });
+    if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { measured: seen.length, share, letters, controls });
     if (own.every((row) => row.zones)) assert.ok(share >= SHARE_MIN, `${screen.name}: the drawing takes ${share} of the screen`);
     assert.ok(median('letters') >= (screen.lettersMedian ?? 0), `${screen.name}: the median card has letters of ${median('letters')} px`);
     // On a projector a long caption takes its room from the stage.
@@ -106,15 +114,15 @@ function assertLegible(id, rows) {
   }
 }
 
-/** Walks every story of a lesson, in one visit. */
-export async function walkStories(visits, { id, stories }) {
+/** Walks every story of a lesson, in one visit. Only the thorough walk plays them at their own speed. */
+export async function walkStories(visits, { id, stories }, { isThorough = false } = {}) {
   const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${id}`, clock: true, calm: true, before: PREPARE });
   const { page } = lesson;
   await lesson.unasked();
   await page.locator('.story__onward').waitFor();
   const choices = page.locator('.tracks button');
   assert.equal(Math.max(1, await choices.count()), stories.length, 'the page offers every story');
-  const walk = new Walk(page);
+  const walk = new Walk(page, isThorough);
   for (const [place, story] of stories.entries()) {
     if (place > 0) await choices.nth(place).evaluate((it) => it.click());
     const last = await walk.story(story, place === 0);

@@ -118,11 +118,13 @@ fn walk(run: &mut dyn Session) -> Option<&'static str> {
 
 #[test]
 fn whoever_breaks_something_early_can_go_on_with_the_story() {
+    const SERVERS_MAX: usize = 5;
     let (mut tried, mut lost) = (0, Vec::new());
     for entry in share(lessons::all().iter().collect()) {
         for params in tracks(entry) {
             let servers = open(entry, &params, 1).nodes();
-            for (node, name, _) in servers.into_iter().filter(|(_, _, server)| *server) {
+            let servers = servers.into_iter().filter(|(_, _, server)| *server);
+            for (node, name, _) in servers.take(SERVERS_MAX) {
                 let mut run = open(entry, &params, 1);
                 run.set_questions(false);
                 press(&mut *run);

@@ -19,8 +19,8 @@ Tasks:
         [--all]               every check in full; lints and download budgets fail it too
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
-  sweep                       run the long sweeps of the lessons and the assignments, and play a new lesson
-        [--only PART]         one of lessons, workshop and new-lesson
+  sweep                       run the long sweeps of the lessons, the assignments and the pages, and play a new lesson
+        [--only PART]         one of lessons, workshop, new-lesson and pages
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation from dist/
   new-lesson NAME             write a small whole lesson to start from, and list it
@@ -164,7 +164,7 @@ fn serve(options: &mut Options) -> Result<Task, String> {
 }
 
 /// The parts of `sweep`, in order.
-pub const SWEEPS: [&str; 3] = ["lessons", "workshop", "new-lesson"];
+pub const SWEEPS: [&str; 4] = ["lessons", "workshop", "new-lesson", "pages"];
 
 fn sweep(options: &mut Options) -> Result<Task, String> {
     let mut only = None;

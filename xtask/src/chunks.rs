@@ -216,7 +216,10 @@ fn join(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Result<(), 
     let first = work.join(format!("{chunk}.imports.wasm"));
     fs::write(&first, wasm::passing_on(GIVEN, &imports)).map_err(|error| told(&first, &error))?;
     // Not the native one: that of conda-forge is too old to join these modules.
-    let mut merge = tree.npm_tool("binaryen/bin/wasm-merge");
+    let mut merge = tree.command("node");
+    // It ends before Node's optimising compiler would pay, which takes more than half of its time.
+    merge.arg("--liftoff-only");
+    merge.arg(tree.path("node_modules/binaryen/bin/wasm-merge"));
     merge.args(FEATURES).arg(&first).arg(SPLIT);
     for (place, piece) in pieces.iter().enumerate() {
         merge

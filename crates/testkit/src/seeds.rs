@@ -23,8 +23,10 @@ fn on_two_threads(seeds: u64, enough: impl Fn(u64) -> bool + Sync) {
     });
 }
 
-/// How many times as many runs a long sweep makes as a full test run.
+/// How many times its stated number of runs a long sweep makes.
 const SWEEP_TIMES: u64 = 8;
+/// By how much [`all_hold`] divides that number outside a long sweep.
+const HOLD_DIVISOR: u64 = 3;
 
 fn is_set(variable: &str) -> bool {
     std::env::var_os(variable).is_some()
@@ -54,10 +56,13 @@ pub fn share<T>(mut cases: Vec<T>) -> Vec<T> {
     cases.split_off(cases.len() - count)
 }
 
-/// Makes [`runs`] of `full` seeds; `run` asserts what must hold, and gives how many steps it took. Says
-/// how much was tried.
+/// Makes [`runs`] of `full` seeds, but no more than a third of `full` outside a long sweep. `run` asserts what must
+/// hold, and gives how many steps it took. Says how much was tried.
 pub fn all_hold(what: &str, full: u64, run: impl Fn(u64) -> u32 + Sync) {
-    let seeds = runs(full);
+    let seeds = match is_set("NETSPLIT_SWEEP") {
+        true => runs(full),
+        false => runs(full).min(full.div_ceil(HOLD_DIVISOR)),
+    };
     let steps = AtomicU64::new(0);
     on_two_threads(seeds, |seed| {
         steps.fetch_add(u64::from(run(seed)), Ordering::Relaxed);

@@ -8,10 +8,10 @@ use std::process::Command;
 use super::report::Outcome;
 use super::{Depth, lints, tally};
 use crate::chunks::told;
-use crate::run;
 use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need, browser};
 use crate::tree::Tree;
+use crate::{bundle, run};
 
 /// The tests of wasm-bindgen-test.
 pub fn components(tree: &Tree, depth: Depth) -> Outcome {
@@ -69,6 +69,16 @@ pub fn end_to_end(tree: &Tree, depth: Depth) -> Outcome {
         // Set-up and the earlier stages have provided all that these tests can lack.
         Depth::Full | Depth::Strict => on_dist(tree, "tests/e2e/run.mjs").without_skips(depth),
     }
+}
+
+/// Builds the site, and gives every lesson the thorough end-to-end tests.
+pub fn sweep(tree: &Tree) -> Result<(), String> {
+    let browsers = [Need::Shell, Need::Firefox];
+    setup::ready(tree, &[setup::TO_BUILD, &browsers].concat())?;
+    run::stream(tree.command("cargo").args(["build", "--bin", "netsplit"]))?;
+    bundle::build(tree, None)?;
+    let mut node = node(tree, &tree.path("dist"));
+    run::stream(node.args(["tests/e2e/run.mjs", "--thorough", "--tag", "thorough"]))
 }
 
 pub fn webkit(tree: &Tree, depth: Depth) -> Outcome {

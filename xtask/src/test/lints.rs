@@ -26,7 +26,7 @@ pub fn with_clippy(tree: &Tree, program: &str) -> Command {
     command
 }
 
-/// Compiles the native tests, and in full the benchmarks too.
+/// Compiles the native tests, and in full the benchmarks and the rewriter too.
 pub fn native(tree: &Tree, depth: Depth) -> Outcome {
     let of = |targets: &[&str]| {
         warnings(
@@ -34,10 +34,15 @@ pub fn native(tree: &Tree, depth: Depth) -> Outcome {
             depth,
         )
     };
-    match depth {
-        Depth::Brief => of(&[]),
-        Depth::Full | Depth::Strict => of(&[]).and_then(|| of(&["--benches"])),
+    if depth == Depth::Brief {
+        return of(&[]);
     }
+    // Alone, as set-up built it: in the workspace its dependencies get other features, and would be compiled again.
+    let mut rewriter = with_clippy(tree, "cargo");
+    rewriter.args(["build", "--package", "netsplit-rewrite"]);
+    of(&[])
+        .and_then(|| of(&["--bench", "*"]))
+        .and_then(|| warnings(&mut rewriter, depth))
 }
 
 /// Compiles the page and its tests. The page as it is split compiles other lines than the page in one piece.

@@ -16,7 +16,7 @@ use crate::setup::{self, Need};
 use crate::tree::Tree;
 use crate::{bundle, run};
 use beside::Beside;
-pub use browser::bench;
+pub use browser::{bench, sweep as sweep_pages};
 pub use native::sweep;
 use report::{Outcome, Report};
 
@@ -217,10 +217,7 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
         left_out.push("the lints of benchmarks, and of the page as it is split".into());
     }
     if depth == Depth::Brief && has("tests") {
-        left_out.push(
-            "nineteen in twenty seeds or cases of each long sweep in which something must hold"
-                .into(),
-        );
+        left_out.push("most seeds or cases of each long sweep in which something must hold".into());
     }
     if depth == Depth::Brief && has("end to end") {
         left_out.push("most end-to-end tests, and Firefox".into());

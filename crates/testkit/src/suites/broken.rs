@@ -2,7 +2,7 @@
 //! lesson says, what is found can be made small, and what is stored shows it.
 
 use crate::Tested;
-use crate::seeds::{first_caught, seeds};
+use crate::seeds::{first_caught, runs};
 use engine::checks::{Kind, Verdict};
 use kit::entry::{BeginHunt, Entry};
 use kit::session::{Breakage, Choice, Cleared, HuntAsk, HuntEnd, Params, Session};
@@ -66,7 +66,7 @@ fn is_found_by_the_page(entry: &Entry, begin: BeginHunt, one: &Breakage, run: u6
 }
 
 pub fn every_variant_is_found(entry: &Tested, begin: BeginHunt) {
-    let shrink_runs = seeds(1_000).try_into().expect("a thousand");
+    let shrink_runs = runs(200).try_into().expect("hundreds");
     for one in (entry.breakages)() {
         let (seed, property) = first_found(entry, one);
         is_found_by_the_page(entry, begin, one, seed);

@@ -37,7 +37,7 @@ fn holds(entry: &Entry, params: &Params, full: u64) {
     });
 }
 
-/// The same check in a setting that only the lesson's own tests name, for [`runs`] of `full` seeds.
+/// The same check in a setting that only the lesson's own tests name, for the share of `full` seeds that [`all_hold`] runs.
 pub fn holds_in(entry: &Entry, settings: &[Setting], full: u64) {
     holds(entry, &params(entry, settings), full);
 }

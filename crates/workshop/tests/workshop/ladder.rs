@@ -125,19 +125,19 @@ macro_rules! ladder {
     };
 }
 
-// How many of the students' seeds each reference solution meets in a full run: as many as wasmi runs in about 5
+// How many of the students' seeds each reference solution meets in a full run: as many as wasmi runs in about 3
 // seconds. `cargo xtask sweep` runs them all.
 ladder! {
-    exactly_once 170,
-    unique_ids 170,
-    broadcast 60,
+    exactly_once 100,
+    unique_ids 100,
+    broadcast 36,
     cheap_broadcast 24,
-    counter 100,
+    counter 60,
     election 24,
-    register 30,
-    commit 70,
-    paxos 90,
-    raft 35,
+    register 24,
+    commit 40,
+    paxos 54,
+    raft 24,
 }
 
 #[test]
