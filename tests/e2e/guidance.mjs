@@ -143,6 +143,7 @@ export default {
     const lesson = await visits.visit({ ...AT_START, clock: true });
     const leader = await lesson.toLeader();
     await lesson.menu(leader.id, 'Crash');
+    await lesson.pause();
     const { hash } = await lesson.share();
     await lesson.button('Play').click();
     await lesson.skipTo('[data-role=crowned]');
