@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use super::report::Outcome;
-use super::{Depth, lints, tally};
+use super::{Depth, lints, native, tally};
 use crate::chunks::told;
 use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need, browser};
@@ -73,9 +73,10 @@ pub fn end_to_end(tree: &Tree, depth: Depth) -> Outcome {
 
 /// Builds the site, and gives every lesson the thorough end-to-end tests.
 pub fn sweep(tree: &Tree) -> Result<(), String> {
-    let browsers = [Need::Shell, Need::Firefox];
-    setup::ready(tree, &[setup::TO_BUILD, &browsers].concat())?;
-    run::stream(tree.command("cargo").args(["build", "--bin", "netsplit"]))?;
+    let more = [Need::Lints, Need::Shell, Need::Firefox];
+    setup::ready(tree, &[setup::TO_BUILD, &more].concat())?;
+    // This makes the command line, which lists the lessons, as the tests have it already.
+    run::stream(native::cargo_test(tree).arg("--no-run"))?;
     bundle::build(tree, None)?;
     let mut node = node(tree, &tree.path("dist"));
     run::stream(node.args(["tests/e2e/run.mjs", "--thorough", "--tag", "thorough"]))
