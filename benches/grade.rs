@@ -72,6 +72,8 @@ fn filling_s(students: usize, solution: &str) -> f64 {
     command
         .arg("--roster")
         .arg(file("roster.csv", "name,student id", "Ada #,s#"));
+    let task = solution.split(',').next().unwrap_or_default();
+    command.arg(format!("--course=l={}&v=1", task.replace('/', ":")));
     let from = Instant::now();
     assert!(
         command
