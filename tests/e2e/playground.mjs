@@ -89,7 +89,7 @@ const LECTURES = {
  * A demonstration takes five presses: two choose the story, and one opens Play. That leaves two suggestions, or one where
  * the side without the safeguard is what is demonstrated. Only the story of quorums needs more.
  */
-const PRESSES = { reads: 1, storm: 1, jitter: 1, duel: 1, 'three-generals': 1, quorums: 3 };
+const PRESSES = { reads: 1, 'many-values': 1, storm: 1, jitter: 1, duel: 1, 'three-generals': 1, quorums: 3 };
 
 /** Each later story opens its own playground under Play, and an audience can read both sides. */
 async function playsLecture(visits, id) {
@@ -176,6 +176,22 @@ export default {
     assert.deepEqual(await findings(page), []);
     await click('PageUp', 3);
     assert.deepEqual(await lesson.status(), start);
+  },
+
+  async 'after the switch, a clicker reaches an act that is only offered'(visits) {
+    const lesson = await open(visits, '#/lesson/voting?story=three-generals&play=1');
+    const { page } = lesson;
+    await page.keyboard.press('p');
+    await page.locator('.playground--caption').waitFor();
+    for (let press = 0; press < 3; press++) {
+      await page.keyboard.press('PageDown');
+      await lesson.rendered();
+      await lesson.skipTo(RESTS);
+    }
+    await outcomes(lesson);
+    assert.equal(await page.locator('[data-role=side][data-good=false]').count(), 2);
+    await page.keyboard.press('PageDown');
+    await page.locator('.playground').waitFor({ state: 'detached' });
   },
 
   async 'it works in a frame'(visits) {

@@ -94,15 +94,20 @@ impl LessonPage {
         self.refresh();
     }
 
-    /// A clicker's Next: each suggestion, the switch, and for an audience the story.
+    /// A clicker's Next: each suggestion, the switch, the acts that are only offered, and for an audience the story.
     pub(super) fn playground_onward(&mut self) -> Option<()> {
         let is_under_way = self.with_player(|player, _| player.is_under_way())?;
         let view = self.free.playground.as_ref()?;
+        let mut suggestions = view.suggestions.iter();
+        let offered = suggestions.position(|it| it.is_possible && !it.is_done);
         match (view.next, view.horizon) {
             (Some(next), _) => self.suggest(next),
             (_, Some(horizon)) if is_under_way || view.outcomes.is_none() => self.skip_to(horizon),
             _ if view.side == 0 => self.switch_side(1),
-            _ => self.back_to_story(),
+            _ => match offered {
+                Some(offered) => self.suggest(offered),
+                None => self.back_to_story(),
+            },
         }
         Some(())
     }
