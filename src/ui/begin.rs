@@ -8,24 +8,17 @@ use super::chunks::{self, Chunk, fetch_all};
 use super::deferred::{self, next_task};
 use super::home::FIRST;
 use super::lesson_page::autoplays;
+pub use super::lesson_page::prepared::living; // Released.
+use super::lesson_page::prepared::prepare;
 use super::moment;
 use super::place;
 use super::route::Route;
 use super::settings::Settings;
 use super::texts;
-use crate::i18n::Lang;
-use crate::lessons::{Opening, living_run};
 use crate::session::Session;
-use crate::sim::Micros;
-use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
-
-thread_local! {
-    /// The run that the page begins with, and the lesson that it is of.
-    static PREPARED: RefCell<Option<(&'static str, Box<dyn Session>)>> = const { RefCell::new(None) };
-}
 
 /// Mounts the app in place of the document's body once the initial content for the address has loaded. Anything that
 /// fails to load is requested again by the component that needs it, which informs the reader.
@@ -76,28 +69,5 @@ async fn ready() -> Option<&'static str> {
             lives.then_some(id)
         }
         Route::Page(..) | Route::NotFound => None,
-    }
-}
-
-/// Prepares a lesson's autoplaying run.
-///
-/// The results that are dropped here have the browser compile the engine and the scene in tasks of their own.
-async fn prepare(lesson: &'static str) -> Option<()> {
-    let opening = chunks::opening(lesson)?;
-    next_task().await;
-    drop((opening.open)(opening.first_params(), 1));
-    next_task().await;
-    let run = living_run(opening, false)?;
-    next_task().await;
-    drop(run.staging(Micros::ZERO, None, Lang::En));
-    PREPARED.set(Some((lesson, run)));
-    Some(())
-}
-
-/// An autoplaying run of a lesson: the one prepared at start-up, if it has not been taken yet.
-pub fn living(opening: &Opening) -> Option<Box<dyn Session>> {
-    match PREPARED.take() {
-        Some((lesson, run)) if lesson == opening.about.id => Some(run),
-        _ => living_run(opening, false),
     }
 }

@@ -1,7 +1,7 @@
 //! The blank screen of presenter mode. A clicker's button for it sends `.` or B, as slides expect.
 
 use super::act::Act;
-use super::key_name;
+use super::keyboard::key_name;
 use super::settings::use_prefs;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -65,7 +65,7 @@ pub fn Blank(props: &Props) -> Html {
 
 fn is_its_key(event: &Event, is_blank: bool) -> bool {
     let is_plain = |key: &&KeyboardEvent| !(key.ctrl_key() || key.alt_key() || key.meta_key());
-    let Some(key) = event.dyn_ref().filter(is_plain).map(key_name::of) else {
+    let Some(key) = event.dyn_ref().filter(is_plain).map(key_name) else {
         return false;
     };
     let fields =

@@ -21,7 +21,7 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
     let close = on_close.clone();
     let on_key = move |event: KeyboardEvent| {
         if matches!(
-            super::key_name::of(&event).as_str(),
+            super::keyboard::key_name(&event).as_str(),
             "q" | "PageDown" | "PageUp"
         ) {
             event.prevent_default();

@@ -3,8 +3,8 @@
 
 use crate::i18n::Lang;
 use crate::strings::Strings;
+use crate::ui::clipboard::copy;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::share::copy;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -1,14 +1,8 @@
 //! Which shortcut a key is, on any keyboard layout.
 
-/// The name of the key that was pressed: see [`on_any_layout`].
-#[cfg(target_arch = "wasm32")]
-pub fn of(event: &web_sys::KeyboardEvent) -> String {
-    on_any_layout(event.key(), &event.code(), event.shift_key())
-}
-
 /// A Latin letter is itself in lower case, so that AZERTY and Dvorak are right. A key of another script, or one that an
 /// input method has taken, is named by its place on a US keyboard. So are the digits, which AZERTY shifts.
-fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
+pub fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
     let is_latin = |letter: char| letter < '\u{250}' || ('\u{1e00}'..'\u{1f00}').contains(&letter);
     // Hebrew and Greek have punctuation on these keys, and Turkish has a capital of its own.
     let is_odd = matches!((&*key, code), ("/" | ";", "KeyQ") | ("'", "KeyW"));

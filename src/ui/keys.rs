@@ -2,21 +2,17 @@
 //! and the letters or numbers of a question's options. (`?` is the shell's.)
 
 use super::act::Act;
-use super::key_name;
+use super::focus::BY_POINTER;
+pub use super::focus::{leave_after_pointer, leave_list_after_pointer}; // Released.
+use super::keyboard::is_typing;
+use super::keyboard::key_name;
 use super::play_act::PlayAct;
-use super::shell::is_typing;
-use super::stage::StageTool;
+use super::stage_tool::StageTool;
 use gloo_events::EventListener;
 use gloo_events::EventListenerOptions;
-use std::cell::Cell;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent};
-use yew::prelude::{Callback, MouseEvent, TargetCast};
-
-thread_local! {
-    /// True if the reader last navigated with a pointer.
-    static BY_POINTER: Cell<bool> = const { Cell::new(false) };
-}
+use web_sys::{Element, KeyboardEvent};
+use yew::prelude::Callback;
 
 /// Listens for the page's keys for as long as it is kept.
 pub struct Listener {
@@ -54,7 +50,7 @@ pub(super) fn listen_with_tools(
         if is_typing(event) || is_taken(event) {
             return;
         }
-        let key = key_name::of(event);
+        let key = key_name(event);
         if let Some(act) = meaning(&key) {
             event.prevent_default();
             on_key.emit(act);
@@ -93,27 +89,6 @@ fn meaning_in_play(key: &str) -> Option<PlayAct> {
     let tool = StageTool::ALL.into_iter().find(|(_, own)| *own == key);
     let undo = (key == "u").then_some(PlayAct::Undo);
     tool.map(|(tool, _)| PlayAct::Tool(tool)).or(undo)
-}
-
-/// Returns focus to the page after a button is pressed with a pointer, so that Space plays the run instead of
-/// pressing the button again. Keyboard users keep their focus.
-pub fn leave_after_pointer(event: MouseEvent) {
-    let button = event.target_dyn_into::<Element>();
-    let button = button.and_then(|element| element.closest("button").ok()?);
-    // A keyboard click has a click count of zero. A button that opens a popup gets focus back from the popup.
-    let stays = |button: &Element| event.detail() == 0 || button.has_attribute("aria-haspopup");
-    if let Some(button) = button.filter(|button| !stays(button))
-        && let Ok(button) = button.dyn_into::<HtmlElement>()
-    {
-        let _ = button.blur();
-    }
-}
-
-/// Gives the focus back to the page when something was chosen from a list with a pointer, for the same reason.
-pub fn leave_list_after_pointer(list: &HtmlElement) {
-    if BY_POINTER.get() {
-        let _ = list.blur();
-    }
 }
 
 /// True when the focused control has a use of its own for the key.

@@ -21,6 +21,7 @@ mod play_panel;
 mod playback;
 mod playground;
 mod playground_panel;
+pub(super) mod prepared;
 mod presenter;
 mod sharing;
 mod shown;
@@ -29,11 +30,9 @@ mod view;
 
 use super::act::{Act, Thing};
 use super::chunks;
-use super::course::Part;
 use super::keys;
 use super::menus::Tool;
 use super::modes::{Mode, Modes};
-pub use super::modes::{RunCell, cell};
 use super::moment::{self, Keeper};
 use super::panels::conditions::ConditionsQuery;
 use super::panels::inspector::Queries;
@@ -42,16 +41,19 @@ use super::panels::story_column::STORY_TAB;
 use super::play::is_medium;
 use super::play_act::PlayAct;
 use super::route::LessonRoute;
+pub use super::run::{OpenedRun, RunCell, cell};
 use super::settings::Prefs;
 use super::share::Shared;
 use super::stage::Painter;
 use super::store;
 use super::timeline::LanesQuery;
+use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::scene::{Chart, Stretch};
 use crate::sim::{Input, NodeId};
+pub use crate::ui::focus::{bring, come_to};
 use free_play::FreePlay;
-pub use opening::{autoplays, bring, come_to};
+pub use opening::autoplays;
 pub use overlay::{TOOLS, Tools};
 use playback::Playback;
 use shown::Shown;
@@ -75,16 +77,6 @@ pub struct Props {
     /// The page that shows the run in a way of its own.
     #[prop_or_default]
     pub host: Option<hosted::Host>,
-}
-
-/// A run that was opened elsewhere.
-#[derive(Clone)]
-pub struct OpenedRun(pub RunCell);
-
-impl PartialEq for OpenedRun {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
 }
 
 /// How long a success notice is shown unless dismissed, in milliseconds. The task list keeps a lasting record.

@@ -5,12 +5,12 @@ mod questions;
 use super::chunks::Chunk;
 use super::deferred::Deferred;
 use super::icons::{Sign, icon};
-use super::panels::tasks::{may_go, solved_before};
-use super::panels::tracks::FURTHER;
+use super::progress::{may_go, solved_before};
+
 use super::place;
 use super::route::{LessonRoute, Page};
 use super::store::{self, use_other_tabs};
-use crate::i18n::{Lang, fill};
+use crate::i18n::{Lang, Text, fill};
 use crate::lessons::{self, Story};
 use crate::session::{About, Stage};
 use crate::strings::values;
@@ -19,6 +19,9 @@ use gloo_events::EventListener;
 pub(super) use questions::question;
 use web_sys::Element;
 use yew::prelude::*;
+
+/// What the stories after a lesson's first are.
+pub static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// The address of the famous failures.
 pub(super) const FAMOUS_ADDRESS: &str = "#/broken/famous";

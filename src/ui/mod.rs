@@ -8,9 +8,9 @@ pub mod act;
 pub mod route;
 pub mod said;
 
-pub use crate::homework::course;
-#[cfg(target_arch = "wasm32")]
-pub use released::{climax, later};
+mod compat;
+
+pub use compat::*;
 
 // Modules that need a browser. Each is declared separately, since rustfmt does not follow modules declared in a
 // macro.
@@ -31,6 +31,8 @@ pub mod chunks;
 #[cfg(target_arch = "wasm32")]
 mod class;
 #[cfg(target_arch = "wasm32")]
+mod clipboard;
+#[cfg(target_arch = "wasm32")]
 pub mod code;
 #[cfg(target_arch = "wasm32")]
 mod copy_button;
@@ -39,7 +41,11 @@ pub mod deferred;
 #[cfg(target_arch = "wasm32")]
 pub mod dialog;
 #[cfg(target_arch = "wasm32")]
+mod download;
+#[cfg(target_arch = "wasm32")]
 pub mod dropdown;
+#[cfg(target_arch = "wasm32")]
+mod focus;
 #[cfg(target_arch = "wasm32")]
 pub mod hand_in;
 #[cfg(target_arch = "wasm32")]
@@ -52,6 +58,8 @@ pub mod home;
 pub mod icons;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod key_name;
+#[cfg(target_arch = "wasm32")]
+mod keyboard;
 #[cfg(target_arch = "wasm32")]
 pub mod keys;
 #[cfg(target_arch = "wasm32")]
@@ -81,6 +89,8 @@ pub mod pages;
 #[cfg(target_arch = "wasm32")]
 pub mod panels;
 #[cfg(target_arch = "wasm32")]
+mod param_field;
+#[cfg(target_arch = "wasm32")]
 pub mod picture;
 #[cfg(target_arch = "wasm32")]
 pub mod place;
@@ -89,17 +99,19 @@ pub mod play;
 #[cfg(target_arch = "wasm32")]
 mod play_act;
 #[cfg(target_arch = "wasm32")]
+mod progress;
+#[cfg(target_arch = "wasm32")]
 mod python;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
-#[cfg(target_arch = "wasm32")]
-mod released;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod renumbering;
 #[cfg(target_arch = "wasm32")]
 mod room;
 #[cfg(target_arch = "wasm32")]
 pub mod roving;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod run;
 #[cfg(target_arch = "wasm32")]
 mod seat;
 #[cfg(any(test, target_arch = "wasm32"))]

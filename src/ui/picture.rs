@@ -7,14 +7,16 @@ use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::Session;
 use crate::strings::{DiagramStrings, Strings};
+pub use crate::ui::download::save; // Released.
+use crate::ui::download::{self, download};
 use crate::ui::stage::px;
 use html_escape::encode_double_quoted_attribute as escaped;
-use js_sys::{Array, encode_uri_component};
+use js_sys::encode_uri_component;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
-    Blob, CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, HtmlElement,
-    HtmlImageElement, Node, Url, Window,
+    CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, HtmlImageElement,
+    Node, Window,
 };
 use yew::prelude::*;
 
@@ -131,24 +133,7 @@ async fn save_picture(picture: Picture, end: &str, caption: &str) -> Option<()> 
     {
         return download(&format!("{stem}.png"), &address);
     }
-    save(&format!("{stem}.svg"), &drawn.text)
-}
-
-/// Has the browser save a text as a file.
-pub fn save(file: &str, text: &str) -> Option<()> {
-    let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from(text))).ok()?;
-    let address = Url::create_object_url_with_blob(&blob).ok()?;
-    download(file, &address)?;
-    Url::revoke_object_url(&address).ok()
-}
-
-/// Has the browser save what is at an address as a file.
-pub(super) fn download(file: &str, address: &str) -> Option<()> {
-    let link = web_sys::window()?.document()?.create_element("a").ok()?;
-    link.set_attribute("href", address).ok()?;
-    link.set_attribute("download", file).ok()?;
-    link.dyn_into::<HtmlElement>().ok()?.click();
-    Some(())
+    download::save(&format!("{stem}.svg"), &drawn.text)
 }
 
 /// A picture as the text of an SVG file, and its size.

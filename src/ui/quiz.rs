@@ -74,7 +74,7 @@ pub fn Quiz(props: &Props) -> Html {
     let on_key = {
         let (place, close) = (place.clone(), props.on_close.clone());
         move |event: KeyboardEvent| {
-            match super::key_name::of(&event).as_str() {
+            match super::keyboard::key_name(&event).as_str() {
                 "PageDown" | "ArrowRight" => place.set(place.onward(count)),
                 "PageUp" | "ArrowLeft" => place.set(place.back()),
                 "m" => close.emit(()),

@@ -25,7 +25,7 @@ pub enum Page {
     Tasks,
     /// A teacher makes a course: `#/teach`.
     Teach,
-    /// A course: `#/course?...`; see [`super::course`].
+    /// A course: `#/course?...`; see [`crate::homework::course`].
     Course,
     /// A lesson's guide for teachers, to be printed: `#/guide/raft`; `#/guide` lists them.
     Guide,
@@ -96,7 +96,7 @@ pub struct LessonRoute {
     pub embed: bool,
     /// A language that goes before the reader's own.
     pub lang: Option<Lang>,
-    /// The course that the lesson is taken in; see [`super::course`]. It is all that follows
+    /// The course that the lesson is taken in; see [`crate::homework::course`]. It is all that follows
     /// `course=`, which comes last.
     pub course: Option<String>,
 }

@@ -1,8 +1,10 @@
 //! The share dialog: the link to this run, and data for comparing another run with it.
 
+use super::clipboard;
+pub use super::clipboard::copy; // Released.
 use super::dialog::Dialog;
+use super::download::save;
 use super::icons::{Sign, icon};
-use super::picture::save;
 use super::room;
 use super::said::{CHARS_MAX, clean, encoded};
 use super::settings::use_prefs;
@@ -13,7 +15,6 @@ use crate::sim::{Micros, digest_hex};
 use crate::strings::Strings;
 use crate::strings::values;
 use html_escape::encode_double_quoted_attribute as escaped;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -186,7 +187,7 @@ pub fn CopyField(props: &CopyProps) -> Html {
         move |_: MouseEvent| {
             let (field, outcome, text) = (field.clone(), outcome.clone(), text.clone());
             spawn_local(async move {
-                if copy(&text).await {
+                if clipboard::copy(&text).await {
                     outcome.set(strings.more().copied);
                     return;
                 }
@@ -210,20 +211,4 @@ pub fn CopyField(props: &CopyProps) -> Html {
             <p class="copy__outcome" role="status">{ *outcome }</p>
         </div>
     }
-}
-
-/// Copies a text; false when the browser has no clipboard for this page or refuses.
-pub async fn copy(text: &str) -> bool {
-    let Some(window) = web_sys::window() else {
-        return false;
-    };
-    let navigator = window.navigator();
-    // Pages that are not served securely have no clipboard at all.
-    let there = js_sys::Reflect::get(&navigator, &"clipboard".into());
-    if !there.is_ok_and(|clipboard| clipboard.is_object()) {
-        return false;
-    }
-    JsFuture::from(navigator.clipboard().write_text(text))
-        .await
-        .is_ok()
 }

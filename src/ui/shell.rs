@@ -3,7 +3,9 @@
 use super::bar::bar;
 use super::chunks::{self, Chunk, over, use_chunks};
 use super::deferred::Deferred;
-use super::lesson_page::come_to;
+use super::focus::come_to;
+use super::keyboard;
+pub use super::keyboard::is_typing; // Released.
 use super::settings::use_prefs;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -31,7 +33,7 @@ pub struct Props {
     /// A warning about what is deliberately broken in the lesson.
     #[prop_or_default]
     pub warning: Option<AttrValue>,
-    /// The course that the page is of, as the query of its address; see [`super::course`].
+    /// The course that the page is of, as the query of its address; see [`crate::homework::course`].
     #[prop_or_default]
     pub course: Option<AttrValue>,
     /// Offered as "share" when there is something to share.
@@ -123,9 +125,9 @@ fn use_help_key(keys: bool, help: &UseStateHandle<bool>) {
         let listener = keys.then(|| {
             let window = web_sys::window().expect("a page has a window");
             EventListener::new(&window, "keydown", move |event| {
-                let asked = event
-                    .dyn_ref::<KeyboardEvent>()
-                    .is_some_and(|event| super::key_name::of(event) == "?" && !is_typing(event));
+                let asked = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| {
+                    keyboard::key_name(event) == "?" && !keyboard::is_typing(event)
+                });
                 if asked {
                     help.set(true);
                 }
@@ -133,19 +135,4 @@ fn use_help_key(keys: bool, help: &UseStateHandle<bool>) {
         });
         move || drop(listener)
     });
-}
-
-/// True when a key is meant for something else than a shortcut: a field being typed in, an open
-/// dialog, or a combination that belongs to the browser.
-pub fn is_typing(event: &KeyboardEvent) -> bool {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() {
-        return true;
-    }
-    let target = event.target().and_then(|target| target.dyn_into().ok());
-    target.is_some_and(|target: web_sys::Element| {
-        // Nothing is typed into a slider or a box to tick: letters stay shortcuts there.
-        let elsewhere = "input:not([type=range], [type=checkbox], [type=radio]), select, \
-                         textarea, dialog, [contenteditable]";
-        target.closest(elsewhere).ok().flatten().is_some()
-    })
 }

@@ -3,9 +3,10 @@
 //! A link can ask for seconds of work, so its run is replayed in slices, and the reader can stop.
 
 use super::deferred::{Slice, next_task};
-use super::lesson_page::{LessonPage, OpenedRun, cell};
+use super::lesson_page::LessonPage;
 use super::moment;
 use super::route::LessonRoute;
+use super::run::{OpenedRun, cell};
 use super::settings::use_prefs;
 use super::shell::Shell;
 use super::texts;

@@ -6,7 +6,7 @@
 use super::acts::fetch;
 use super::free_play;
 use super::opening::{self, Opened};
-use super::{LessonPage, Msg, Props, RunCell};
+use super::{LessonPage, Msg, Props};
 use crate::i18n::Lang;
 use crate::session::{Advance, Session, Status};
 use crate::sim::Micros;
@@ -15,6 +15,7 @@ use crate::ui::panels::conditions::ConditionsQuery;
 use crate::ui::panels::story::{self, Cards};
 use crate::ui::panels::story_column::{self, Progress};
 use crate::ui::route::LessonRoute;
+use crate::ui::run::RunCell;
 use crate::ui::stage::gestures::{GESTURES, Gestures};
 use crate::ui::stored::RunPage;
 use crate::ui::timeline::{self, Extras};

@@ -185,10 +185,10 @@ impl LessonPage {
         (self.free.guess, self.free.skip_to, self.free.has_hint) = (None, None, false);
         self.free.clock.caught();
         // What had the focus may be gone with the fault that it stood for, or with the story's buttons.
-        if super::opening::has_focus(
+        if crate::ui::focus::has_focus(
             ".message :focus-visible, .remedy:focus-visible, [data-role=repair]:focus-visible",
         ) || was_free != self.is_free()
-            && super::opening::has_focus(".aside :focus, .lesson__controls :focus")
+            && crate::ui::focus::has_focus(".aside :focus, .lesson__controls :focus")
         {
             self.attention.focus = Some(".tool[aria-pressed=true], .story__onward");
         }

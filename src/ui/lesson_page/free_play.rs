@@ -3,7 +3,7 @@
 
 use super::acts::fetch;
 use super::playback::Motion;
-use super::{LessonPage, Msg, Open, RunCell};
+use super::{LessonPage, Msg, Open};
 use crate::i18n::Lang;
 use crate::scene::Vital;
 use crate::session::{Advance, PredictionView, Session, short};
@@ -15,8 +15,9 @@ use crate::ui::deferred::Slice;
 use crate::ui::modes::{Authorship, Event, PLAY_TAB, STORY_TAB};
 use crate::ui::play::advance;
 use crate::ui::play_act::PlayAct;
+use crate::ui::run::RunCell;
 use crate::ui::stage::pick::toggled;
-use crate::ui::stage::{DELAY, StageTool};
+use crate::ui::stage_tool::{DELAY, StageTool};
 use crate::ui::stage_tool::{offers_lies, toggled_lie};
 use gloo_timers::callback::Timeout;
 use kit::board::{Flag, FlagKind, Marks, Remedy, Staging};
@@ -305,7 +306,7 @@ impl LessonPage {
         self.free.guess.take_if(|(question, copy)| {
             question.answer.is_none()
                 && last.is_some_and(|told| told.at > copy.status().now)
-                && !super::opening::has_focus(".guess[open]")
+                && !crate::ui::focus::has_focus(".guess[open]")
         });
     }
 

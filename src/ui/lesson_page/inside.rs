@@ -1,7 +1,7 @@
 //! The page's side of the inspector. Part of the panels chunk.
 
 use super::deadline::Deadline;
-use super::{LessonPage, Mode, RunCell};
+use super::{LessonPage, Mode};
 use crate::i18n::Lang;
 use crate::session::Status;
 use crate::sim::Micros;
@@ -12,6 +12,7 @@ use crate::ui::panels::inspector::{Describe, Props, Queries};
 use crate::ui::panels::logs::StateLogs;
 use crate::ui::panels::{PANELS, Panels};
 use crate::ui::route::Route;
+use crate::ui::run::RunCell;
 use yew::prelude::*;
 
 /// The exports of the panels chunk.

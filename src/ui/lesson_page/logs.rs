@@ -1,11 +1,12 @@
 //! The table of logs in the strip, and the button that shows it. Part of the chunk `actions`.
 
-use super::{LessonPage, OpenedRun};
+use super::LessonPage;
 use crate::strings::PlayStrings;
-use crate::ui::keys::leave_after_pointer;
+use crate::ui::focus::leave_after_pointer;
 use crate::ui::panels::logs::LogsPanel;
 use crate::ui::play::is_medium;
 use crate::ui::play_act::PlayAct;
+use crate::ui::run::OpenedRun;
 use crate::ui::sheet::Sheet;
 use kit::session::LogReader;
 use yew::prelude::*;

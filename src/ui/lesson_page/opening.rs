@@ -1,28 +1,28 @@
 //! Initialising a lesson page: its settings and its run.
 
 use super::deadline::Deadline;
-use super::{LessonPage, Links, Mode, Msg, Props, RunCell, Words, sharing};
+use super::{LessonPage, Links, Mode, Msg, Props, Words, sharing};
+use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::lessons::{Opening, living_run, stories};
 use crate::scene::{Chart, Stretch};
 use crate::session::{LinkError, ParamError, Params, Session, TaskView, asked_rule};
 use crate::ui::act::Act;
-use crate::ui::begin;
 use crate::ui::chunks;
-use crate::ui::course::Part;
-use crate::ui::modes::{Arrival, Event, Modes, cell};
+use crate::ui::focus::{come_to, focus_on};
+use crate::ui::modes::{Arrival, Event, Modes};
 use crate::ui::moment;
 use crate::ui::place;
 use crate::ui::route::{LessonRoute, asked_story, asks_playground};
+use crate::ui::run::RunCell;
+use crate::ui::run::cell;
 use crate::ui::seat;
 use crate::ui::settings::{Prefs, Settings};
 use crate::ui::texts;
 use crate::ui::timeline::LanesQuery;
 use kit::session::Playable;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// The seed of a lesson that was opened without a link: everybody sees the same first run.
@@ -110,7 +110,7 @@ fn living(lesson: &str, again: bool) -> Option<RunCell> {
     let opening = chunks::opening(lesson)?;
     let run = match again {
         true => living_run(opening, true),
-        false => begin::living(opening),
+        false => super::prepared::living(opening),
     };
     run.map(cell)
 }
@@ -325,70 +325,5 @@ pub fn wear_presenter(on: bool) {
     if let Some(root) = root {
         // Refused only for names that are no class names.
         let _ = root.class_list().toggle_with_force("presenter", on);
-    }
-}
-
-/// Gives the focus back to the page.
-pub fn leave_focus() {
-    let document = web_sys::window().and_then(|window| window.document());
-    let focused = document.and_then(|document| document.active_element());
-    if let Some(focused) = focused.and_then(|focused| focused.dyn_into::<HtmlElement>().ok()) {
-        // An element that cannot be blurred does not have focus.
-        let _ = focused.blur();
-    }
-}
-
-/// Scrolls to an element, if it exists, and focuses it, so that screen reader and keyboard users land where their
-/// attention is needed.
-pub fn come_to(selector: &str) {
-    if let Some(found) = find(selector) {
-        // A button is already close to where the reader is looking.
-        if found.tag_name() != "BUTTON" {
-            bring(&found);
-        }
-        take_focus(&found);
-    }
-}
-
-/// Focuses an element, if it exists, without scrolling the page.
-pub fn focus_on(selector: &str) {
-    if let Some(found) = find(selector) {
-        take_focus(&found);
-    }
-}
-
-/// Scrolls no further than it takes to see an element; one that is too long to be seen whole is read from its
-/// beginning on.
-pub fn bring(element: &Element) {
-    let options = ScrollIntoViewOptions::new();
-    options.set_block(ScrollLogicalPosition::Nearest);
-    element.scroll_into_view_with_scroll_into_view_options(&options);
-    if let Some(first) = element.first_element_child() {
-        first.scroll_into_view_with_scroll_into_view_options(&options);
-    }
-}
-
-/// Whether a selector that asks for the focus matches.
-pub fn has_focus(selector: &str) -> bool {
-    find(selector).is_some()
-}
-
-fn find(selector: &str) -> Option<Element> {
-    let document = web_sys::window()?.document()?;
-    document.query_selector(selector).ok()?
-}
-
-/// A field that is being typed in keeps the focus.
-fn take_focus(element: &Element) {
-    let document = web_sys::window().and_then(|window| window.document());
-    let focused = document.and_then(|document| document.active_element());
-    let is_field = |it: Element| it.matches("textarea, select, input").unwrap_or(false);
-    if let Some(element) = element.dyn_ref::<HtmlElement>()
-        && !focused.is_some_and(is_field)
-    {
-        let options = FocusOptions::new();
-        options.set_prevent_scroll(true);
-        // This fails only if the element is not focusable.
-        let _ = element.focus_with_options(&options);
     }
 }

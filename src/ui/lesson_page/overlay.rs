@@ -11,8 +11,8 @@ use crate::ui::help::help_dialog;
 use crate::ui::menus::{
     LinksPanel, PartitionPanel, Popover, ScheduleDialog, Tool, ask_dialog, menu, things_dialog,
 };
-use crate::ui::panels::tasks::solved_before;
 use crate::ui::picture::pictures;
+use crate::ui::progress::solved_before;
 use crate::ui::quiz::Quiz;
 use crate::ui::settings::Prefs;
 use crate::ui::share::share_dialog;

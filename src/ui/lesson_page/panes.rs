@@ -1,8 +1,9 @@
 //! Opening and closing what lies over the page or beside the stage.
 
-use super::opening::{leave_focus, wear_presenter};
+use super::opening::wear_presenter;
 use super::playback::Motion;
 use super::{INSIDE, LessonPage, Open, inspector_is_kept_open};
+use crate::ui::focus::leave_focus;
 use crate::ui::{moment, store};
 use std::rc::Rc;
 

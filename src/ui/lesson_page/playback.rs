@@ -1,8 +1,9 @@
 //! Playing a run: one frame after the other, and how often the page is drawn meanwhile.
 
-use super::{LessonPage, Mode, Msg, RunCell};
+use super::{LessonPage, Mode, Msg};
 use crate::session::Advance;
 use crate::sim::Micros;
+use crate::ui::run::RunCell;
 
 use crate::ui::chunks;
 use crate::ui::deferred::is_beginning;

@@ -1,14 +1,15 @@
 //! The page in a playground: its presses, its switch and its pace. Part of the chunk `actions`.
 
+use super::LessonPage;
 use super::playback::Motion;
-use super::{LessonPage, RunCell};
 use crate::i18n::fill;
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::modes::{Authorship, Event, STORY_TAB};
 use crate::ui::notices::Tone;
-use crate::ui::stage::StageTool;
+use crate::ui::run::RunCell;
+use crate::ui::stage_tool::StageTool;
 use kit::session::playground::{Player, Tick};
 
 /// What is to be pressed next.
@@ -70,7 +71,7 @@ impl LessonPage {
             self.play_or_rest();
         }
         // On a phone the button gives way to the next.
-        if super::opening::has_focus("[data-role=suggestion]:focus") {
+        if crate::ui::focus::has_focus("[data-role=suggestion]:focus") {
             self.attention.focus = Some(NEXT);
         }
         self.refresh();

@@ -8,7 +8,7 @@ use crate::ui::icons::{Sign, icon};
 use crate::ui::map::question;
 use crate::ui::modes::STORY_TAB;
 use crate::ui::play_act::PlayAct;
-use crate::ui::stage::StageTool;
+use crate::ui::stage_tool::StageTool;
 use kit::session::playground::{Player, PlaygroundView, SuggestionView};
 use yew::prelude::*;
 

@@ -1,12 +1,13 @@
 //! A shared run: its URL, and what the recipient sees.
 
-use super::{LessonPage, Open, RunCell};
+use super::{LessonPage, Open};
 use crate::session::{Advance, LinkError};
 use crate::sim::Micros;
 use crate::ui::act::Act;
 use crate::ui::place;
 use crate::ui::play::advance;
 use crate::ui::route::LessonRoute;
+use crate::ui::run::RunCell;
 use crate::ui::said::decoded;
 use crate::ui::share::Shared;
 use std::rc::Rc;

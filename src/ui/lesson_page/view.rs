@@ -2,8 +2,7 @@
 
 use super::controls::panels_coming;
 use super::hover::{thing_of, word_of};
-use super::opening::has_focus;
-use super::{Ask, LessonPage, Mode, Msg, Open, RunCell, Tools, Words};
+use super::{Ask, LessonPage, Mode, Msg, Open, Tools, Words};
 use crate::i18n::fill;
 use crate::session::{LinkError, Status};
 use crate::sim::digest_hex;
@@ -12,6 +11,7 @@ use crate::strings::values::link_error;
 use crate::ui::act::{Act, Thing};
 use crate::ui::chunks::{self, Chunk, Coming, over};
 use crate::ui::deferred::Deferred;
+use crate::ui::focus::has_focus;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::live::Live;
 use crate::ui::menus::Tool;
@@ -23,8 +23,10 @@ use crate::ui::panels::story_column::StoryColumn;
 use crate::ui::panels::tracks::running_track;
 use crate::ui::play_act::PlayAct;
 use crate::ui::route::LessonRoute;
+use crate::ui::run::RunCell;
 use crate::ui::shell::Shell;
-use crate::ui::stage::{Stage, StageTool};
+use crate::ui::stage::Stage;
+use crate::ui::stage_tool::StageTool;
 use crate::ui::violation_card::violation_card;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::words;
 use crate::i18n::fill;
 use crate::session::Role;
 use crate::sim::{Input, NodeFault, NodeId, Target};
-use crate::ui::keys::leave_after_pointer;
+use crate::ui::focus::leave_after_pointer;
 use crate::ui::roving::use_roving;
 use crate::ui::settings::use_prefs;
 use yew::prelude::*;

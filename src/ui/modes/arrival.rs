@@ -3,12 +3,13 @@
 use super::given::Given;
 use super::owned::{Authorship, OwnedRun, Owner};
 use super::{
-    BUILD_TAB, Event, Mode, Modes, PLAY_TAB, RunCell, STORY_TAB, TASKS_TAB, has_playground,
-    is_set_up, story_of,
+    BUILD_TAB, Event, Mode, Modes, PLAY_TAB, STORY_TAB, TASKS_TAB, has_playground, is_set_up,
+    story_of,
 };
 use crate::lessons::Opening;
 use crate::session::asked_rule;
 use crate::ui::route::LessonRoute;
+use crate::ui::run::RunCell;
 use kit::session::playground::Player;
 
 /// How the reader comes to a run that does not play by itself.

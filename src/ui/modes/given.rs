@@ -1,8 +1,8 @@
 //! What a run that somebody else played solves already. Going on with it does not make that the reader's.
 
-use super::RunCell;
 use crate::session::Session;
 use crate::sim::Micros;
+use crate::ui::run::RunCell;
 
 /// The tasks that such a run solves, and how many acts it has.
 #[derive(Clone, Default)]

@@ -15,8 +15,6 @@ use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use owned::Owner;
 pub use owned::{Authorship, OwnedRun};
-use std::cell::RefCell;
-use std::rc::Rc;
 
 /// The tab with the story.
 pub const STORY_TAB: &str = "story";
@@ -32,14 +30,6 @@ pub const READING_TAB: &str = "more";
 /// Whether the run under a tab is not the story's. The reading goes with any run.
 pub fn is_learners_tab(tab: &str) -> bool {
     tab != STORY_TAB && tab != READING_TAB
-}
-
-/// A run, shared between the page that owns it and the panels that ask it.
-pub type RunCell = Rc<RefCell<Box<dyn Session>>>;
-
-/// A run as the page keeps it.
-pub fn cell(run: Box<dyn Session>) -> RunCell {
-    Rc::new(RefCell::new(run))
 }
 
 /// Who moves a run.

@@ -1,10 +1,11 @@
 //! A run with all that is known of whose it is. The two are only ever moved together.
 
+use super::Mode;
 use super::given::Given;
-use super::{Mode, RunCell, cell};
 use crate::session::script::Entry;
 use crate::session::{Session, TaskView};
 use crate::sim::{Input, InputError, Micros};
+use crate::ui::run::{RunCell, cell};
 use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use std::cell::Ref;

@@ -5,7 +5,6 @@
 
 use super::plot::{figure, key, numbers};
 use super::prose::{Prose, prose_text};
-use super::setup::{Field, field};
 use crate::i18n::{Lang, fill};
 use crate::lessons::Entry;
 use crate::session::Params;
@@ -14,6 +13,7 @@ use crate::session::measurement::Measurement;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
 use crate::ui::lab::background::{Background, Said, Task, Trials};
+use crate::ui::param_field::{Field, field};
 use crate::ui::play::Frames;
 use std::cell::RefCell;
 use std::rc::Rc;

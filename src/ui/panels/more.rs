@@ -2,8 +2,8 @@
 
 use super::prose::{Prose, prose_text};
 use super::question::question;
+use crate::homework::course::Part;
 use crate::strings::Strings;
-use crate::ui::course::Part;
 use crate::ui::map::{page_link, page_links};
 use crate::ui::route::{LessonRoute, Page};
 use yew::prelude::*;

@@ -1,16 +1,18 @@
 //! The set-up: parameters and seed of a new run.
 
 use super::variants::is_taken;
+use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
-use crate::session::{Choice, EDITION, Param, ParamKind, Params, VARIANT};
-use crate::strings::{MoreStrings, Strings};
+use crate::session::{EDITION, Param, ParamKind, Params, VARIANT};
+use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks;
-use crate::ui::course::Part;
+use crate::ui::param_field;
+pub use crate::ui::param_field::{Field, field}; // Released.
 use crate::ui::settings::use_prefs;
 use crate::ui::stories::{STORY, running_demonstration};
 use std::rc::Rc;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The parameters that a lesson has.
@@ -133,8 +135,8 @@ fn fields(props: &Props, draft: &Draft, set: &Callback<Draft>, lang: Lang) -> Ht
         let value = draft.params.get(props.specs.0, spec.key);
         let refused = draft.refused == Some(spec.key);
         let offered = |value| is_offered(props, &draft.params, spec, value);
-        field(
-            Field {
+        param_field::field(
+            param_field::Field {
                 spec,
                 value,
                 offered: &offered,
@@ -190,117 +192,6 @@ impl Draft {
             seed: self.seed.clone(),
         }
     }
-}
-
-/// One parameter in a form.
-pub struct Field<'a> {
-    /// The parameter.
-    pub spec: &'static Param,
-    /// Its value.
-    pub value: i64,
-    /// Whether a value is meaningful here; a choice field offers only such values.
-    pub offered: &'a dyn Fn(i64) -> bool,
-    /// True if the reader's last input was rejected.
-    pub refused: bool,
-    /// A prefix that distinguishes this form's fields from those of other forms on the page.
-    pub form: &'a str,
-    /// Emits the new value, or `None` if the input was rejected.
-    pub change: Callback<Option<i64>>,
-}
-
-/// The field of one parameter, by its kind.
-pub fn field(field: Field<'_>, lang: Lang) -> Html {
-    let (spec, value) = (field.spec, field.value);
-    let help = format!("help-{}{}", field.form, spec.key);
-    let control = match &spec.kind {
-        ParamKind::Choice(choices) => {
-            // Always show the current value.
-            let is_there =
-                |choice: &&Choice| choice.value == value || (field.offered)(choice.value);
-            let choices: Vec<&'static Choice> = choices.iter().filter(is_there).collect();
-            let options = choices.iter().map(|choice| {
-                html! {
-                    <option key={choice.value.to_string()} selected={choice.value == value}>
-                        { choice.label.get(lang) }
-                    </option>
-                }
-            });
-            let options: Vec<Html> = options.collect();
-            let change = field.change.reform(move |event: Event| {
-                let select = event.target_dyn_into::<HtmlSelectElement>()?;
-                let index = usize::try_from(select.selected_index()).ok()?;
-                Some(choices.get(index)?.value)
-            });
-            html! {
-                <select aria-describedby={help.clone()} onchange={change} data-key={spec.key}>
-                    { for options }
-                </select>
-            }
-        }
-        ParamKind::Flag => {
-            let change = field.change.reform(|event: Event| {
-                let input = event.target_dyn_into::<HtmlInputElement>()?;
-                Some(i64::from(input.checked()))
-            });
-            html! {
-                <input type="checkbox" aria-describedby={help.clone()} checked={value != 0}
-                    onchange={change} data-key={spec.key} />
-            }
-        }
-        ParamKind::Rule(_) => {
-            let change = field.change.reform(|_: Event| Some(0));
-            html! {
-                <input type="checkbox" aria-describedby={help.clone()} checked={value != 0}
-                    onchange={change} data-key={spec.key} />
-            }
-        }
-        ParamKind::Range(low, high, _) => number(&field, "number", *low, *high, &help),
-        ParamKind::Span(low, high, _) => number(&field, "text", *low, *high, &help),
-    };
-    html! {
-        <div class="field" key={spec.key}>
-            <label class={matches!(spec.kind, ParamKind::Flag | ParamKind::Rule(_)).then_some("check")}>
-                <span class="field__name">{ spec.label.get(lang) }{ unit(&spec.kind) }</span>
-                { control }
-            </label>
-            <p id={help} class="field__help">{ spec.help.get(lang) }</p>
-            if field.refused {
-                { refusal(spec, lang) }
-            }
-        </div>
-    }
-}
-
-fn unit(kind: &ParamKind) -> Html {
-    match kind {
-        ParamKind::Range(_, _, unit) | ParamKind::Span(_, _, unit) if !unit.is_empty() => {
-            html! { <small>{ *unit }</small> }
-        }
-        _ => Html::default(),
-    }
-}
-
-fn number(field: &Field<'_>, kind: &'static str, low: i64, high: i64, help: &str) -> Html {
-    let spec = field.spec;
-    let change = field.change.reform(|event: InputEvent| {
-        let input = event.target_dyn_into::<HtmlInputElement>()?;
-        spec.parse(input.value().trim())
-    });
-    html! {
-        <input type={kind} min={low.to_string()} max={high.to_string()}
-            aria-invalid={field.refused.then_some("true")} aria-describedby={help.to_owned()}
-            value={spec.word(field.value)} oninput={change} data-key={spec.key} />
-    }
-}
-
-fn refusal(spec: &Param, lang: Lang) -> Html {
-    let (words, low, high) = match &spec.kind {
-        ParamKind::Range(low, high, _) => (MoreStrings::of(lang).number_bad, low, high),
-        ParamKind::Span(low, high, _) => (MoreStrings::of(lang).span_bad, low, high),
-        ParamKind::Choice(_) | ParamKind::Flag | ParamKind::Rule(_) => return Html::default(),
-    };
-    let words = fill(words, &[&low.to_string(), &high.to_string()]);
-    html! { <p class="field__error" role="alert">{ words }</p> }
 }
 
 fn seed_field(draft: &Draft, set: &Callback<Draft>, lang: Lang, bad: Option<String>) -> Html {

@@ -4,15 +4,15 @@ use super::conditions::Conditions;
 use super::prose::prose_text;
 use super::story_column::Props;
 use super::tracks::recommended;
-use crate::homework::{Solved, known, read_kept, write_kept};
+use crate::homework::known;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, TaskView, asked_rule};
-use crate::sim::ENGINE_VERSION;
-use crate::strings::{PlayStrings, StorageStrings, Strings};
+use crate::strings::{PlayStrings, Strings};
 use crate::ui::act::Act;
-use crate::ui::icons::{Sign, icon};
-use crate::ui::lesson_page::come_to;
+use crate::ui::focus::come_to;
 use crate::ui::map::page_link;
+use crate::ui::progress;
+pub use crate::ui::progress::{keep, keep_solved, light, solved_before}; // Released.
 use crate::ui::route::Page;
 use crate::ui::seat;
 use crate::ui::settings::use_prefs;
@@ -75,69 +75,6 @@ pub(super) fn counts(props: &Props) -> bool {
     props.own && seat::seed(props.seed) == props.seed
 }
 
-fn key(lesson: &str) -> String {
-    format!("solved.{lesson}{}", seat::scope())
-}
-
-/// The tasks of a lesson that were ever solved in this browser.
-pub fn solved_before(lesson: &str) -> Vec<Solved> {
-    read_kept(&store::get(&key(lesson)).unwrap_or_default())
-}
-
-/// Saves a lesson's solved tasks. Returns false if the browser refuses.
-pub fn keep(lesson: &str, solved: &[Solved]) -> bool {
-    if !solved.is_empty() {
-        store::ask_to_persist();
-    }
-    store::set(&key(lesson), &write_kept(solved))
-}
-
-/// Keeps which tasks this run solves, and its link with them, together with those that were solved
-/// before. Gives those that are new, and whether the browser kept it all.
-pub fn keep_solved(
-    lesson: &str,
-    tasks: &[TaskView],
-    link: &Callback<(), Option<String>>,
-) -> (Vec<&'static str>, bool) {
-    let key = key(lesson);
-    let mut kept = store::get(&key).unwrap_or_default();
-    let (mut new, before) = (Vec::new(), kept.len());
-    for task in tasks.iter().filter(|task| task.solved.is_some()) {
-        let run = known(&kept, task.id);
-        // A run from a later engine can be neither played nor graded here.
-        if run.is_some_and(is_readable) {
-            continue;
-        }
-        let is_new = run.is_none();
-        let link = link.emit(()).unwrap_or_default();
-        if is_new {
-            new.push(task.id);
-        } else if link.is_empty() {
-            continue;
-        }
-        kept = if is_new {
-            kept + " " + task.id + "=" + &link
-        } else {
-            String::new() + task.id + "=" + &link + " " + &kept
-        };
-    }
-    if !new.is_empty() {
-        store::ask_to_persist();
-    }
-    (new, kept.len() == before || store::set(&key, &kept))
-}
-
-/// Says that the browser may delete solved tasks, and how to keep them.
-pub(in crate::ui) fn may_go(lang: Lang) -> Html {
-    let is_here = crate::ui::place::packed_course().is_none();
-    html! { if is_here { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
-}
-
-fn is_readable(link: &str) -> bool {
-    let version = link.split_once('.').map(|(version, _)| version.parse());
-    matches!(version, Some(Ok(1..=ENGINE_VERSION)))
-}
-
 /// Every task and its status, except rule-building tasks, which have their own tab. The task that the reader set up,
 /// or else came for, is shown first.
 #[component]
@@ -147,7 +84,7 @@ pub fn TasksPanel(props: &Props) -> Html {
     use_other_tabs();
     let draw = use_force_update();
     use_coming_to(props);
-    let before = store::get(&key(props.lesson)).unwrap_or_default();
+    let before = store::get(&progress::key(props.lesson)).unwrap_or_default();
     // Watching a solution solves nothing.
     let solves = |task: &TaskView| counts(props) && task.solved.is_some();
     let is_solved = |task: &TaskView| solves(task) || known(&before, task.id).is_some();
@@ -177,7 +114,7 @@ pub fn TasksPanel(props: &Props) -> Html {
                     <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.actions().new_seed }</button>
                 </p>
             }
-            if solved > 0 { { may_go(lang) } }
+            if solved > 0 { { progress::may_go(lang) } }
             <ol>
                 { for tasks.iter().map(|task| one_task(lang, props, task, (is_solved(task), Some(task.id) == current), &draw)) }
             </ol>
@@ -236,7 +173,7 @@ fn one_task(
         <li key={task.id} {class} data-id={task.id} aria-current={is_current.then_some("true")}
             tabindex={is_current.then_some("-1")}>
             if is_current { <p class="task__current">{ CURRENT.get(lang) }</p> }
-            <h2>{ title }{ light(strings, solved) }</h2>
+            <h2>{ title }{ progress::light(strings, solved) }</h2>
             if is_open && is_current { <Conditions task={id} query={&props.conditions} on={&props.on_play} /> }
             { prose_text(html) }
             if is_open && !is_current {
@@ -252,15 +189,6 @@ fn one_task(
             }
         </li>
     }
-}
-
-/// Whether a task is solved, as a light with its word.
-pub fn light(strings: &Strings, solved: bool) -> Html {
-    let (sign, word) = match solved {
-        true => (Sign::Holds, strings.more().task_solved),
-        false => (Sign::Pending, strings.more().task_open),
-    };
-    html! { <span class="task__light">{ icon(sign) }{ word }</span> }
 }
 
 /// Where this run solved the task, or which requirements it does not meet.

@@ -1,18 +1,17 @@
 //! The short lessons under the roof of one: which of them a run is of, and the way to the others.
 
 use super::story_column::Props;
-use crate::i18n::{Lang, Text};
+use crate::homework::course::Part;
+use crate::i18n::Lang;
 use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks;
-use crate::ui::course::Part;
+use crate::ui::map;
+pub use crate::ui::map::FURTHER; // Released.
 use crate::ui::stories::{is_withheld, running_demonstration, story_params};
 use yew::prelude::*;
-
-/// What the stories after a lesson's first are.
-pub static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// A button for each, which begins a run of it; nothing for a lesson that is all one.
 pub fn tracks_row(lang: Lang, run: &dyn Session, on: &Callback<Act>) -> Html {
@@ -38,7 +37,7 @@ pub(in crate::ui) fn tracks_row_in(
     html! {
         <div class="tracks" role="group" aria-label={Strings::of(lang).actions().tracks}>
             { choice(lang, run, core, on) }
-            if !further.is_empty() { <p class="quiet">{ FURTHER.get(lang) }</p> }
+            if !further.is_empty() { <p class="quiet">{ map::FURTHER.get(lang) }</p> }
             { for further.iter().map(|place| choice(lang, run, &all[*place], on)) }
         </div>
     }

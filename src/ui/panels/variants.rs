@@ -2,12 +2,12 @@
 
 use super::prose::{Prose, prose_text};
 use super::setup::Specs;
+use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
 use crate::ui::act::Act;
 use crate::ui::chunks;
-use crate::ui::course::Part;
 use crate::ui::map::page_link;
 use crate::ui::route::Page;
 use std::rc::Rc;

@@ -1,9 +1,10 @@
 //! What the pointer does on a lesson's stage besides pressing a thing, and the marks of free play. Part of the chunk
 //! `actions`.
 
-use super::{Pick, Stage, StageProps, StageTool, keys, parts, px};
+use super::{Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::{Point, SceneLink, Way, crossed};
 use crate::sim::NodeId;
+use crate::ui::stage_tool::StageTool;
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence, segment};
 use wasm_bindgen::JsCast;
 use web_sys::Element;

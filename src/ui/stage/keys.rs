@@ -1,8 +1,9 @@
 //! Reaching the things on the stage, by pointer and by keyboard.
 
 use super::pick::{self, Pick};
+use crate::ui::focus::focus;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent, SvgElement};
+use web_sys::{Element, KeyboardEvent};
 
 /// The thing that an event happened on.
 pub fn picked(target: web_sys::EventTarget) -> Option<Pick> {
@@ -44,16 +45,6 @@ fn neighbour(element: &Element, after: bool) -> Option<Element> {
         here.checked_sub(1)?
     };
     all.item(next)?.dyn_into().ok()
-}
-
-/// Moves the focus to an element of the page, be it HTML or SVG.
-pub fn focus(element: &Element) {
-    if let Some(svg) = element.dyn_ref::<SvgElement>() {
-        // If focusing fails, the element is gone and no longer needs focus.
-        let _ = svg.focus();
-    } else if let Some(html) = element.dyn_ref::<HtmlElement>() {
-        let _ = html.focus();
-    }
 }
 
 /// The element of a thing on the stage.

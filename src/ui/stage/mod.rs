@@ -11,9 +11,10 @@ pub mod shapes;
 mod tool_bar;
 pub mod words;
 
-pub(super) use super::stage_tool::{DELAY, StageTool};
+pub(super) use super::stage_tool::StageTool;
+pub use crate::ui::focus::focus;
+pub use keys::element_of;
 pub(super) use keys::picked;
-pub use keys::{element_of, focus};
 pub use painter::Painter;
 pub use pick::Pick;
 pub use shapes::px;

@@ -2,14 +2,14 @@
 //! and can be edited later.
 
 use super::lesson_editor::Choosing;
+use crate::homework::course::{Course, TITLE_CHARS_MAX};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{self, use_chunks};
 use crate::ui::copy_button::CopyButton;
-use crate::ui::course::{Course, TITLE_CHARS_MAX};
-use crate::ui::lesson_page::come_to;
+use crate::ui::focus::come_to;
 use crate::ui::map::page_link;
 use crate::ui::offline::KeepOffline;
 use crate::ui::pages::homework::assignments;

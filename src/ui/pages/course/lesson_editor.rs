@@ -1,11 +1,11 @@
 //! One lesson in the course editor: whether the course has it, and which of its stories, tasks and variants.
 
+use crate::homework::course::{Chosen, Part};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
 use crate::session::Params;
 use crate::strings::LabStrings;
-use crate::ui::course::{Chosen, Part};
 use crate::ui::map::minutes;
 use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::panels::prose::{Prose, prose_text};

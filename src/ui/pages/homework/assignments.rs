@@ -8,7 +8,7 @@ use crate::i18n::{Lang, fill};
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::hand_in::Run;
 use crate::ui::panels::prose::Prose;
-use crate::ui::panels::tasks::light;
+use crate::ui::progress::light;
 use crate::ui::store;
 use workshop::{ID, LISTED, Listed};
 use yew::prelude::*;

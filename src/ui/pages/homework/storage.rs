@@ -10,7 +10,7 @@ use crate::ui::chunks::{self, Chunk};
 use crate::ui::deferred::{Slice, next_task};
 use crate::ui::hand_in::{name, set_name};
 use crate::ui::map::LAST_COURSE;
-use crate::ui::panels::tasks::{keep, solved_before};
+use crate::ui::progress::{keep, solved_before};
 use crate::ui::{seat, store};
 
 /// The result of importing a file.

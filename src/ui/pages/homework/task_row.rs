@@ -5,7 +5,7 @@ use crate::i18n::Lang;
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::hand_in::{Run, kept_runs};
 use crate::ui::panels::prose::{Prose, prose_text};
-use crate::ui::panels::tasks::light;
+use crate::ui::progress::light;
 use crate::ui::route::LessonRoute;
 use yew::prelude::*;
 

@@ -1,11 +1,15 @@
-//! Modules of release 0.1.1 whose items have other names now.
+//! The released paths of `ui`. The page itself imports nothing from here.
+
+pub use crate::homework::course;
 
 /// The former name of [`deferred`](crate::ui::deferred).
+#[cfg(target_arch = "wasm32")]
 pub mod later {
     pub use crate::ui::deferred::{Slice, begin, end, is_beginning, next_task};
 }
 
 /// The former name of [`violation_card`](mod@crate::ui::violation_card).
+#[cfg(target_arch = "wasm32")]
 pub mod climax {
     use crate::i18n::{self, Lang};
     use crate::strings::Strings;

@@ -1,0 +1,37 @@
+//! The autoplaying run that is made while the page starts.
+
+use crate::i18n::Lang;
+use crate::lessons::{Opening, living_run};
+use crate::session::Session;
+use crate::sim::Micros;
+use crate::ui::chunks;
+use crate::ui::deferred::next_task;
+use std::cell::RefCell;
+
+thread_local! {
+    /// The run that the page begins with, and the lesson that it is of.
+    static PREPARED: RefCell<Option<(&'static str, Box<dyn Session>)>> = const { RefCell::new(None) };
+}
+
+/// Prepares a lesson's autoplaying run.
+///
+/// The results that are dropped here have the browser compile the engine and the scene in tasks of their own.
+pub async fn prepare(lesson: &'static str) -> Option<()> {
+    let opening = chunks::opening(lesson)?;
+    next_task().await;
+    drop((opening.open)(opening.first_params(), 1));
+    next_task().await;
+    let run = living_run(opening, false)?;
+    next_task().await;
+    drop(run.staging(Micros::ZERO, None, Lang::En));
+    PREPARED.set(Some((lesson, run)));
+    Some(())
+}
+
+/// An autoplaying run of a lesson: the one prepared at start-up, if it has not been taken yet.
+pub fn living(opening: &Opening) -> Option<Box<dyn Session>> {
+    match PREPARED.take() {
+        Some((lesson, run)) if lesson == opening.about.id => Some(run),
+        _ => living_run(opening, false),
+    }
+}

@@ -1,0 +1,83 @@
+//! The tasks that were solved in this browser: keeping them, and showing that they are.
+
+use super::icons::{Sign, icon};
+use super::{place, seat, store};
+use crate::homework::{Solved, known, read_kept, write_kept};
+use crate::i18n::Lang;
+use crate::session::TaskView;
+use crate::sim::ENGINE_VERSION;
+use crate::strings::{StorageStrings, Strings};
+use yew::prelude::*;
+
+/// Where a lesson's solved tasks are stored.
+pub fn key(lesson: &str) -> String {
+    format!("solved.{lesson}{}", seat::scope())
+}
+
+/// The tasks of a lesson that were ever solved in this browser.
+pub fn solved_before(lesson: &str) -> Vec<Solved> {
+    read_kept(&store::get(&key(lesson)).unwrap_or_default())
+}
+
+/// Saves a lesson's solved tasks. Returns false if the browser refuses.
+pub fn keep(lesson: &str, solved: &[Solved]) -> bool {
+    if !solved.is_empty() {
+        store::ask_to_persist();
+    }
+    store::set(&key(lesson), &write_kept(solved))
+}
+
+/// Keeps which tasks this run solves, and its link with them, together with those that were solved
+/// before. Gives those that are new, and whether the browser kept it all.
+pub fn keep_solved(
+    lesson: &str,
+    tasks: &[TaskView],
+    link: &Callback<(), Option<String>>,
+) -> (Vec<&'static str>, bool) {
+    let key = key(lesson);
+    let mut kept = store::get(&key).unwrap_or_default();
+    let (mut new, before) = (Vec::new(), kept.len());
+    for task in tasks.iter().filter(|task| task.solved.is_some()) {
+        let run = known(&kept, task.id);
+        // A run from a later engine can be neither played nor graded here.
+        if run.is_some_and(is_readable) {
+            continue;
+        }
+        let is_new = run.is_none();
+        let link = link.emit(()).unwrap_or_default();
+        if is_new {
+            new.push(task.id);
+        } else if link.is_empty() {
+            continue;
+        }
+        kept = if is_new {
+            kept + " " + task.id + "=" + &link
+        } else {
+            String::new() + task.id + "=" + &link + " " + &kept
+        };
+    }
+    if !new.is_empty() {
+        store::ask_to_persist();
+    }
+    (new, kept.len() == before || store::set(&key, &kept))
+}
+
+/// Says that the browser may delete solved tasks, and how to keep them.
+pub fn may_go(lang: Lang) -> Html {
+    let is_here = place::packed_course().is_none();
+    html! { if is_here { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
+}
+
+fn is_readable(link: &str) -> bool {
+    let version = link.split_once('.').map(|(version, _)| version.parse());
+    matches!(version, Some(Ok(1..=ENGINE_VERSION)))
+}
+
+/// Whether a task is solved, as a light with its word.
+pub fn light(strings: &Strings, solved: bool) -> Html {
+    let (sign, word) = match solved {
+        true => (Sign::Holds, strings.more().task_solved),
+        false => (Sign::Pending, strings.more().task_open),
+    };
+    html! { <span class="task__light">{ icon(sign) }{ word }</span> }
+}

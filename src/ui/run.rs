@@ -1,0 +1,25 @@
+//! A run that several parts of the page hold at once.
+
+use crate::session::Session;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// A run, shared between the page that owns it and the panels that ask it.
+pub type RunCell = Rc<RefCell<Box<dyn Session>>>;
+
+/// A run as the page keeps it.
+pub fn cell(run: Box<dyn Session>) -> RunCell {
+    Rc::new(RefCell::new(run))
+}
+
+/// A run that was opened elsewhere.
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone)]
+pub struct OpenedRun(pub RunCell);
+
+#[cfg(target_arch = "wasm32")]
+impl PartialEq for OpenedRun {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
