@@ -2,6 +2,8 @@
 
 use super::chunks::{self, Chunk, use_chunks};
 use super::deferred::Deferred;
+use super::home::HOME_SLOT;
+use super::lesson_page::actions::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays};
 use super::map::page_name;
 use super::moment;
@@ -11,6 +13,7 @@ use super::route::{LessonRoute, Page, Route, only_lang};
 use super::seat;
 use super::settings::{Prefs, Settings, use_prefs};
 use super::shell::Shell;
+use super::workshop::WORKSHOP_SLOT;
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::strings::Strings;
@@ -68,7 +71,7 @@ struct HomeProps {
 #[component]
 fn HomePage(props: &HomeProps) -> Html {
     let coming = use_chunks(&[Chunk::Home]);
-    match chunks::home() {
+    match HOME_SLOT.get() {
         Some(home) => (home.page)(props.lang),
         None => html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> },
     }
@@ -99,8 +102,8 @@ fn OneLesson(props: &OneLessonProps) -> Html {
     if let Some(coming) = use_chunks(&needed) {
         return html! { <Shell class="page" title="">{ coming }</Shell> };
     }
-    let workshop = chunks::workshop().filter(|_| route.id == workshop::ID);
-    match (workshop, chunks::actions().filter(|_| !plays)) {
+    let workshop = WORKSHOP_SLOT.get().filter(|_| route.id == workshop::ID);
+    match (workshop, ACTIONS_SLOT.get().filter(|_| !plays)) {
         (Some(workshop), _) => (workshop.page)(route),
         (None, Some(actions)) => (actions.run_page)(route),
         (None, None) => html! { <LessonPage {route} /> },

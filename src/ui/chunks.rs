@@ -1,27 +1,20 @@
 //! The page's chunks: which have been loaded, and how the others are fetched.
 //!
-//! Each part that the initial view does not need sits behind a function table ([`Tools`], [`Panels`], [`LabParts`]),
-//! and each lesson behind [`Opening`] and [`Entry`]. A component asks for the table, and renders [`Coming`] until it
-//! has loaded. An unsplit page has everything from the start.
+//! Each part that the initial view does not need sits behind a function table in a [`Slot`], and each lesson behind
+//! [`Opening`] and [`Entry`]. A component asks for the table, and renders [`Coming`] until it has loaded.
+//! An unsplit page has everything from the start.
 
-use super::class::{CLASS, ClassParts};
-use super::home::{HOME, Home};
-use super::lab::{LabParts, PARTS};
-use super::lesson_page::actions::{ACTIONS, Actions};
-use super::lesson_page::inside::{INSIDE, Inside};
-use super::lesson_page::{TOOLS, Tools};
-use super::pages::{PAGES, Pages};
-use super::panels::Panels;
 use super::settings::use_prefs;
-use super::sheet::wear;
 use super::texts;
-use super::workshop::{WORKSHOP, WorkshopParts};
+use super::wiring;
+pub use super::wiring::{home, lab, pages, panels, tools}; // Released.
 use crate::chunk::Missing;
 use crate::lessons::{self, Entry, Opening};
 use crate::session::{fetch_links, has_links};
 use crate::strings::Strings;
 use js_sys::{Array, Promise, Reflect};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
+use std::sync::OnceLock;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use yew::prelude::*;
@@ -51,53 +44,27 @@ pub enum Chunk {
 
 /// Grading and packing, for teachers. No lesson has this name.
 pub(super) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
+/// The workshop, whose address is that of a lesson.
+pub(super) const WORKSHOP_CHUNK: Chunk = Chunk::Lesson(workshop::ID);
 
-kit::chunk! {
-    lab;
-    /// The lab.
-    fn fetch_lab() -> &'static LabParts { &PARTS }
-}
+/// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.
+pub(super) struct Slot<T: 'static>(OnceLock<&'static T>);
 
-kit::chunk! {
-    pages;
-    /// The pages beside the lessons.
-    fn fetch_pages() -> &'static Pages { &PAGES }
-}
+impl<T> Slot<T> {
+    pub const fn new() -> Self {
+        Self(OnceLock::new())
+    }
 
-kit::chunk! {
-    actions;
-    /// What answers the reader in a lesson.
-    fn fetch_actions() -> &'static Actions { &ACTIONS }
-}
+    /// The export, if its chunk has loaded.
+    pub fn get(&self) -> Option<&'static T> {
+        #[cfg(not(feature = "split"))]
+        wiring::fill_all();
+        self.0.get().copied()
+    }
 
-kit::chunk! {
-    tools;
-    /// Menus and dialogs.
-    fn fetch_tools() -> &'static Tools { &TOOLS }
-}
-
-kit::chunk! {
-    panels;
-    /// The inspector, and the tabs of the story besides the first.
-    fn fetch_panels() -> &'static Inside { &INSIDE }
-}
-
-kit::chunk! {
-    home;
-    /// The home page.
-    fn fetch_home() -> &'static Home { &HOME }
-}
-
-kit::chunk! {
-    class;
-    /// Grading and packing.
-    fn fetch_class() -> &'static ClassParts { &CLASS }
-}
-
-kit::chunk! {
-    workshop;
-    /// The workshop.
-    fn fetch_workshop() -> &'static WorkshopParts { &WORKSHOP }
+    pub fn fill(&self, export: &'static T) {
+        self.0.get_or_init(|| export);
+    }
 }
 
 /// The chunks that have been loaded.
@@ -105,14 +72,8 @@ kit::chunk! {
 struct Here {
     openings: RefCell<Vec<&'static Opening>>,
     entries: RefCell<Vec<&'static Entry>>,
-    lab: Cell<Option<&'static LabParts>>,
-    pages: Cell<Option<&'static Pages>>,
-    actions: Cell<Option<&'static Actions>>,
-    tools: Cell<Option<&'static Tools>>,
-    panels: Cell<Option<&'static Inside>>,
-    home: Cell<Option<&'static Home>>,
-    class: Cell<Option<&'static ClassParts>>,
-    workshop: Cell<Option<&'static WorkshopParts>>,
+    /// Those that fill slots.
+    others: RefCell<Vec<Chunk>>,
 }
 
 impl Here {
@@ -127,14 +88,7 @@ impl Here {
         Self {
             openings: RefCell::new(lessons::all().iter().map(|entry| entry.opening).collect()),
             entries: RefCell::new(lessons::all().iter().collect()),
-            lab: Cell::new(Some(&PARTS)),
-            pages: Cell::new(Some(&PAGES)),
-            actions: Cell::new(Some(&ACTIONS)),
-            tools: Cell::new(Some(&TOOLS)),
-            panels: Cell::new(Some(&INSIDE)),
-            home: Cell::new(Some(&HOME)),
-            class: Cell::new(Some(&CLASS)),
-            workshop: Cell::new(Some(&WORKSHOP)),
+            others: RefCell::new(wiring::CHUNKS.into()),
         }
     }
 }
@@ -160,57 +114,12 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     ids().filter_map(entry)
 }
 
-/// The lab, if loaded.
-pub fn lab() -> Option<&'static LabParts> {
-    HERE.with(|here| here.lab.get())
-}
-
-/// The pages other than lessons, if loaded.
-pub fn pages() -> Option<&'static Pages> {
-    HERE.with(|here| here.pages.get())
-}
-
-/// What answers the reader in a lesson, if loaded.
-pub(super) fn actions() -> Option<&'static Actions> {
-    HERE.with(|here| here.actions.get())
-}
-
 /// Whether the reader has asked the browser to use little data (Save-Data). Nothing is fetched ahead then.
 pub fn saves_data() -> bool {
     let member = |of: JsValue, name: &str| Reflect::get(&of, &name.into()).ok();
     let navigator = member(js_sys::global().into(), "navigator");
     let connection = navigator.and_then(|navigator| member(navigator, "connection"));
     connection.and_then(|it| member(it, "saveData")?.as_bool()) == Some(true)
-}
-
-/// The menus and dialogs, if loaded.
-pub fn tools() -> Option<&'static Tools> {
-    HERE.with(|here| here.tools.get())
-}
-
-/// The inspector and the story tabs, if loaded.
-pub fn panels() -> Option<&'static Panels> {
-    Some(inside()?.panels)
-}
-
-/// The same with the lesson page's side of them.
-pub(super) fn inside() -> Option<&'static Inside> {
-    HERE.with(|here| here.panels.get())
-}
-
-/// The home page, if loaded.
-pub fn home() -> Option<&'static Home> {
-    HERE.with(|here| here.home.get())
-}
-
-/// Grading and packing, if loaded.
-pub(super) fn class() -> Option<&'static ClassParts> {
-    HERE.with(|here| here.class.get())
-}
-
-/// The workshop, if loaded.
-pub(super) fn workshop() -> Option<&'static WorkshopParts> {
-    HERE.with(|here| here.workshop.get())
 }
 
 /// The names of all lessons that there are, here or not.
@@ -232,17 +141,10 @@ impl Chunk {
     /// Whether the chunk has been loaded.
     pub fn is_here(self) -> bool {
         match self {
-            Self::Lesson(workshop::ID) => workshop().is_some(),
-            Self::Lesson(id) => opening(id).is_some(),
-            CLASS_CHUNK => class().is_some(),
-            Self::Whole(id) => entry(id).is_some(),
-            Self::Lab => lab().is_some(),
-            Self::Pages => pages().is_some(),
-            Self::Actions => actions().is_some(),
-            Self::Tools => tools().is_some(),
-            Self::Panels => panels().is_some(),
-            Self::Home => home().is_some(),
             Self::Links => has_links(),
+            Self::Lesson(id) if self != WORKSHOP_CHUNK => opening(id).is_some(),
+            Self::Whole(id) if self != CLASS_CHUNK => entry(id).is_some(),
+            _ => HERE.with(|here| here.others.borrow().contains(&self)),
         }
     }
 
@@ -251,58 +153,25 @@ impl Chunk {
         if self.is_here() {
             return Ok(());
         }
-        if !matches!(self, Self::Lesson(_) | Self::Home | Self::Actions) {
+        if self == WORKSHOP_CHUNK || !matches!(self, Self::Lesson(_) | Self::Home | Self::Actions) {
             fetch_links().await?;
         }
         match self {
             Self::Links => {}
-            Self::Lesson(workshop::ID) => {
-                fetch_links().await?;
-                let come = fetch_workshop().await?;
-                HERE.with(|here| here.workshop.set(Some(come)));
-            }
-            Self::Lesson(id) => {
+            Self::Lesson(id) if self != WORKSHOP_CHUNK => {
                 let come = lessons::fetch_opening(id).ok_or(Missing)?.await?;
                 HERE.with(|here| here.openings.borrow_mut().push(come));
             }
-            CLASS_CHUNK => {
-                let come = fetch_class().await?;
-                HERE.with(|here| here.class.set(Some(come)));
-            }
-            Self::Whole(id) => {
+            Self::Whole(id) if self != CLASS_CHUNK => {
                 let come = lessons::fetch_entry(id).ok_or(Missing)?.await?;
                 HERE.with(|here| {
                     here.openings.borrow_mut().push(come.opening);
                     here.entries.borrow_mut().push(come);
                 });
             }
-            Self::Lab => {
-                let come = fetch_lab().await?;
-                wear(come.style);
-                HERE.with(|here| here.lab.set(Some(come)));
-            }
-            Self::Pages => {
-                let come = fetch_pages().await?;
-                wear(come.style);
-                HERE.with(|here| here.pages.set(Some(come)));
-            }
-            Self::Actions => {
-                let come = fetch_actions().await?;
-                HERE.with(|here| here.actions.set(Some(come)));
-            }
-            Self::Tools => {
-                let come = fetch_tools().await?;
-                wear(come.style);
-                HERE.with(|here| here.tools.set(Some(come)));
-            }
-            Self::Panels => {
-                let come = fetch_panels().await?;
-                wear(come.panels.style);
-                HERE.with(|here| here.panels.set(Some(come)));
-            }
-            Self::Home => {
-                let come = fetch_home().await?;
-                HERE.with(|here| here.home.set(Some(come)));
+            _ => {
+                wiring::load(self).await?;
+                HERE.with(|here| here.others.borrow_mut().push(self));
             }
         }
         Ok(())

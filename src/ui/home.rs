@@ -11,6 +11,7 @@ use super::shell::Shell;
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{HomeStrings, Strings};
+use crate::ui::chunks::Slot;
 use crate::ui::sheet::Sheet;
 use yew::prelude::*;
 
@@ -34,6 +35,9 @@ pub struct Home {
     /// Draws the page.
     pub page: fn(Lang) -> Html,
 }
+
+/// Filled by the chunk `home`.
+pub(in crate::ui) static HOME_SLOT: Slot<Home> = Slot::new();
 
 /// The home page's chunk.
 pub static HOME: Home = Home { page: home };

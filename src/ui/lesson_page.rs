@@ -14,7 +14,7 @@ pub(super) mod inside;
 mod logs;
 mod news;
 mod opening;
-mod overlay;
+pub(super) mod overlay;
 mod ownership;
 mod panes;
 mod play_panel;
@@ -29,7 +29,6 @@ mod state;
 mod view;
 
 use super::act::{Act, Thing};
-use super::chunks;
 use super::keys;
 use super::menus::Tool;
 use super::modes::{Mode, Modes};
@@ -52,6 +51,7 @@ use crate::i18n::Lang;
 use crate::scene::{Chart, Stretch};
 use crate::sim::{Input, NodeId};
 pub use crate::ui::focus::{bring, come_to};
+use actions::ACTIONS_SLOT;
 use free_play::FreePlay;
 pub use opening::autoplays;
 pub use overlay::{TOOLS, Tools};
@@ -300,7 +300,7 @@ impl Component for LessonPage {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(actions) = chunks::actions() {
+        if let Some(actions) = ACTIONS_SLOT.get() {
             (actions.move_attention)(self);
         }
     }
@@ -328,7 +328,9 @@ impl LessonPage {
             }
             Msg::GiveUp => self.waiting.clear(),
             Msg::Narrate => {
-                return chunks::actions().is_some_and(|actions| (actions.narrate)(self));
+                return ACTIONS_SLOT
+                    .get()
+                    .is_some_and(|actions| (actions.narrate)(self));
             }
             Msg::CloseBanner => self.panes.banner = false,
             Msg::Dismiss(id) => self.news.notices.retain(|notice| notice.id != id),
@@ -343,7 +345,7 @@ impl LessonPage {
                 }
             }
             Msg::Here => {
-                match chunks::actions() {
+                match ACTIONS_SLOT.get() {
                     Some(actions) => (actions.catch_up)(self),
                     None => self.refresh(),
                 }
@@ -368,7 +370,7 @@ impl LessonPage {
 
     /// Initialises the page.
     fn start(&mut self, ctx: &Context<Self>) {
-        match chunks::actions() {
+        match ACTIONS_SLOT.get() {
             Some(actions) => (actions.note_source)(self, &ctx.props().route),
             None => Self::expect_actions(ctx),
         }

@@ -145,6 +145,8 @@ pub mod transport;
 #[cfg(target_arch = "wasm32")]
 pub mod violation_card;
 #[cfg(target_arch = "wasm32")]
+mod wiring;
+#[cfg(target_arch = "wasm32")]
 mod workshop;
 
 /// Mounts the page on the document body, replacing its contents. In a worker thread, which has no document, runs the

@@ -1,12 +1,13 @@
 //! The shell around every page: the skip link, the bar, the content and help.
 
 use super::bar::bar;
-use super::chunks::{self, Chunk, over, use_chunks};
+use super::chunks::{Chunk, over, use_chunks};
 use super::deferred::Deferred;
 use super::focus::come_to;
 use super::keyboard;
 pub use super::keyboard::is_typing; // Released.
-use super::settings::use_prefs;
+use super::settings::{Prefs, use_prefs};
+use crate::ui::chunks::Slot;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -101,6 +102,11 @@ fn skip_to_next(event: MouseEvent) {
     }
 }
 
+type DrawHelp = fn(&Prefs, &Callback<()>) -> Html;
+
+/// Filled by the chunk `tools`.
+pub(in crate::ui) static HELP_SLOT: Slot<DrawHelp> = Slot::new();
+
 /// The properties of [`Help`].
 #[derive(PartialEq, Properties)]
 struct HelpProps {
@@ -114,7 +120,9 @@ fn Help(props: &HelpProps) -> Html {
     if let Some(coming) = use_chunks(&[Chunk::Tools]) {
         return over(coming, prefs.strings(), &props.on_close);
     }
-    chunks::tools().map_or_else(Html::default, |tools| (tools.help)(&prefs, &props.on_close))
+    HELP_SLOT
+        .get()
+        .map_or_else(Html::default, |help| help(&prefs, &props.on_close))
 }
 
 /// Opens help on `?`, when single keys are shortcuts.

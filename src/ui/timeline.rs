@@ -6,7 +6,6 @@ pub use lanes::LanesQuery;
 
 use super::act::Act;
 use super::branches::BranchName;
-use super::chunks;
 use super::icons::{Sign, icon};
 use super::settings::use_prefs;
 use crate::i18n::fill;
@@ -15,6 +14,7 @@ use crate::session::{BranchInfo, MarkKind, Status, TimelineMark};
 use crate::sim::{Micros, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::mark_kind;
+use crate::ui::chunks::Slot;
 use kit::board::{Flag, within};
 use lanes::LanesView;
 use std::cell::RefCell;
@@ -97,9 +97,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     *from.borrow_mut() = window.from;
     let rows = props.branches.iter();
     let rows = rows.map(|branch| branch_row(props, branch, window));
-    let zooms = chunks::actions()
-        .filter(|_| props.zooms)
-        .map(|actions| actions.timeline);
+    let zooms = EXTRAS_SLOT.get().filter(|_| props.zooms);
     html! {
         <>
             if let Some(chart) = &props.chart { <div class="chart" data-role="chart">{ chart.emit(window) }</div> }
@@ -122,6 +120,9 @@ pub struct Extras {
     legend: fn(&Strings, &[TimelineMark]) -> Html,
     branch_name: fn(&BranchInfo, &Callback<Act>) -> Html,
 }
+
+/// Filled by the chunk `actions`.
+pub(in crate::ui) static EXTRAS_SLOT: Slot<Extras> = Slot::new();
 
 pub(crate) static EXTRAS: Extras = Extras {
     zoom: zoom_buttons,
@@ -189,8 +190,8 @@ fn horizon(until: Micros) -> Micros {
 fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Html {
     let from = branch.parent.map_or(Micros::ZERO, |(_, _, at)| at);
     let span = format!("{};--end:{}", style(from), branch.known_until.0);
-    let actions = chunks::actions().filter(|_| props.branches.len() > 1);
-    let name = actions.map(|actions| (actions.timeline.branch_name)(branch, &props.on_act));
+    let extras = EXTRAS_SLOT.get().filter(|_| props.branches.len() > 1);
+    let name = extras.map(|extras| (extras.branch_name)(branch, &props.on_act));
     let switch = {
         let (id, on_act) = (branch.id, props.on_act.clone());
         move |_: MouseEvent| on_act.emit(Act::Branch(id))

@@ -13,14 +13,9 @@ mod work;
 
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::Lang;
-use std::pin::Pin;
+use crate::ui::chunks::Slot;
+use crate::ui::lab::worker::{Post, Working};
 use yew::prelude::*;
-
-/// Work that goes on until its last news is posted. False if a lesson could not be fetched.
-pub type Working = Pin<Box<dyn Future<Output = bool>>>;
-
-/// Sends news from a thread to the page.
-pub type Post = fn(Vec<u8>);
 
 /// The exports of the chunk.
 pub struct ClassParts {
@@ -31,6 +26,9 @@ pub struct ClassParts {
     /// Grades in a thread, given the order and the way to post news.
     pub work: fn(Vec<u8>, Post) -> Working,
 }
+
+/// Filled by the chunk `class`.
+pub(in crate::ui) static CLASS_SLOT: Slot<ClassParts> = Slot::new();
 
 /// The chunk.
 pub static CLASS: ClassParts = ClassParts {

@@ -55,7 +55,7 @@ impl Host {
     }
 }
 
-pub async fn in_thread(order: Vec<u8>, post: super::Post) -> bool {
+pub async fn in_thread(order: Vec<u8>, post: crate::ui::lab::worker::Post) -> bool {
     let post = |news| postcard::to_allocvec(&news).map(post).is_ok();
     grade(&order, Host::Thread, &post).await
 }

@@ -8,7 +8,7 @@ mod measure;
 mod room;
 mod search;
 pub(super) mod thread;
-mod worker;
+pub(super) mod worker;
 mod worker_pool;
 
 pub use room::Lab;
@@ -17,6 +17,7 @@ use super::chunks::{self, Chunk};
 use super::panels::prose::Prose;
 use super::sheet::DEFERRED_STYLE;
 use crate::i18n::Lang;
+use crate::ui::chunks::Slot;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, Properties};
 
@@ -30,6 +31,9 @@ pub struct LabParts {
     listen: fn(),
 }
 
+/// Filled by the chunk `lab`.
+pub(in crate::ui) static LAB_SLOT: Slot<LabParts> = Slot::new();
+
 /// The lab's chunk.
 pub static PARTS: LabParts = LabParts {
     style: DEFERRED_STYLE,
@@ -41,7 +45,7 @@ pub static PARTS: LabParts = LabParts {
 pub fn work() {
     spawn_local(async {
         match Chunk::Lab.fetch().await {
-            Ok(()) => chunks::lab().map_or((), |lab| (lab.listen)()),
+            Ok(()) => LAB_SLOT.get().map_or((), |lab| (lab.listen)()),
             Err(_) => worker::fail(),
         }
     });

@@ -4,7 +4,7 @@ use super::build::Build;
 use super::measure::Measure;
 use super::search::Search;
 use super::{Panel, Props};
-use crate::ui::chunks::{self, use_chunks};
+use crate::ui::chunks::use_chunks;
 use yew::prelude::*;
 
 /// The panel that is asked for.
@@ -13,7 +13,9 @@ pub fn Lab(props: &Props) -> Html {
     if let Some(coming) = use_chunks(&props.chunks()) {
         return coming;
     }
-    chunks::lab().map_or_else(Html::default, |lab| (lab.panel)(props))
+    super::LAB_SLOT
+        .get()
+        .map_or_else(Html::default, |lab| (lab.panel)(props))
 }
 
 /// Renders the panel; all its dependencies have loaded.

@@ -12,8 +12,9 @@ use crate::session::words::link_value;
 use crate::session::{
     Cleared, ExploreAsk, ExploreFind, HuntAsk, HuntProgress, Hunter, Unjudged, lesson_of,
 };
-use crate::ui::chunks::{self, Chunk};
+use crate::ui::chunks::{self, Chunk, Slot};
 use js_sys::{Date, Function, Reflect, Uint8Array, global};
+use std::pin::Pin;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -25,6 +26,22 @@ const EVERY_MS: f64 = 200.0;
 const BYTES_MAX: u64 = 256 << 20;
 /// How many runs are spent on making a failure small.
 const SHRINK_MAX: u32 = 2_000;
+
+/// Work that goes on until its last news is posted. False if a lesson could not be fetched.
+pub type Working = Pin<Box<dyn Future<Output = bool>>>;
+
+/// Sends news from a thread to the page.
+pub type Post = fn(Vec<u8>);
+
+/// Carries out an order that only another chunk can read.
+type Work = fn(Vec<u8>, Post) -> Working;
+
+/// Filled by the chunk `class`.
+pub static GRADING_SLOT: Slot<Work> = Slot::new();
+/// Filled by the chunk `workshop`.
+pub static CHECKING_SLOT: Slot<Work> = Slot::new();
+/// Filled by the chunk `pages`. It checks a history, given its text, its model and its initial value.
+pub static HISTORY_SLOT: Slot<fn(&str, &str, &str, Post)> = Slot::new();
 
 /// Listens for a task and signals that the thread is ready.
 pub fn listen() {
@@ -52,15 +69,11 @@ pub fn fail() {
 
 /// Hands an order to the chunk that knows it.
 async fn pass_on(whose: u8, order: &[u8]) {
-    let chunk = match whose {
-        OF_CLASS => chunks::CLASS_CHUNK,
-        _ => Chunk::Lesson(workshop::ID),
+    let (chunk, slot) = match whose {
+        OF_CLASS => (chunks::CLASS_CHUNK, &GRADING_SLOT),
+        _ => (chunks::WORKSHOP_CHUNK, &CHECKING_SLOT),
     };
-    let work = chunk.fetch().await.ok().and_then(|()| match whose {
-        OF_CLASS => Some(chunks::class()?.work),
-        _ => Some(chunks::workshop()?.work),
-    });
-    match work {
+    match chunk.fetch().await.ok().and_then(|()| slot.get()) {
         Some(work) if work(order.to_vec(), |news| send(&Word::Bytes(news))).await => {}
         _ => fail(),
     }
@@ -301,8 +314,8 @@ async fn mark(rows: &[Row], lang: &str) {
 /// Checks a recorded history. The readers and models come with the chunk of the pages.
 async fn history(text: &str, model: &str, initial: &str) {
     let fetched = Chunk::Pages.fetch().await;
-    match fetched.ok().and_then(|()| chunks::pages()) {
-        Some(pages) => (pages.check)(text, model, initial, |news| say(Said::History(news))),
+    match fetched.ok().and_then(|()| HISTORY_SLOT.get()) {
+        Some(check) => check(text, model, initial, |news| say(Said::History(news))),
         None => fail(),
     }
 }

@@ -10,6 +10,7 @@ use super::{LessonPage, Msg, Props};
 use crate::i18n::Lang;
 use crate::session::{Advance, Session, Status};
 use crate::sim::Micros;
+use crate::ui::chunks::Slot;
 use crate::ui::chunks::{self, Chunk, Coming, over};
 use crate::ui::panels::conditions::ConditionsQuery;
 use crate::ui::panels::story::{self, Cards};
@@ -67,6 +68,9 @@ pub struct Actions {
     pub(super) tell_end: fn(&mut LessonPage, Advance),
 }
 
+/// Filled by the chunk `actions`.
+pub(in crate::ui) static ACTIONS_SLOT: Slot<Actions> = Slot::new();
+
 pub static ACTIONS: Actions = Actions {
     cards: &story::CARDS,
     progress: &story_column::PROGRESS,
@@ -123,7 +127,7 @@ pub static ACTIONS: Actions = Actions {
 impl LessonPage {
     /// Answers what the reader did, in order, as soon as the chunk is there.
     pub(super) fn answer_waiting(&mut self, ctx: &Context<Self>) {
-        if let Some(actions) = chunks::actions() {
+        if let Some(actions) = ACTIONS_SLOT.get() {
             for msg in core::mem::take(&mut self.waiting) {
                 (actions.answer)(self, ctx, msg);
             }
@@ -139,12 +143,16 @@ impl LessonPage {
 
     /// A part that is empty until the reader has acted.
     pub(super) fn after_action(&self, ctx: &Context<Self>, part: fn(&Actions) -> View) -> Html {
-        chunks::actions().map_or_else(Html::default, |actions| part(actions)(self, ctx))
+        ACTIONS_SLOT
+            .get()
+            .map_or_else(Html::default, |actions| part(actions)(self, ctx))
     }
 
     /// What a dropdown holds. Until the chunk is there, opening the dropdown fetches it.
     pub(super) fn unfolded(&self, ctx: &Context<Self>, part: fn(&Actions) -> View) -> Html {
-        chunks::actions().map_or_else(|| coming(ctx), |actions| part(actions)(self, ctx))
+        ACTIONS_SLOT
+            .get()
+            .map_or_else(|| coming(ctx), |actions| part(actions)(self, ctx))
     }
 
     /// Says that an action waits for the chunk, or that the chunk did not come.

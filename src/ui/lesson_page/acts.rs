@@ -1,5 +1,6 @@
 //! How the page handles actions from its components.
 
+use super::inside::INSIDE_SLOT;
 use super::opening::any_seed;
 use super::playback::Motion;
 use super::{COACHED, LessonPage, Mode, Msg, Open};
@@ -9,7 +10,7 @@ use crate::session::Params;
 use crate::sim::{Input, NodeId, RecordId};
 use crate::strings::values::input_error;
 use crate::ui::act::{Act, Thing};
-use crate::ui::chunks::{self, Chunk};
+use crate::ui::chunks::Chunk;
 use crate::ui::modes::{Event, STORY_TAB, TASKS_TAB};
 use crate::ui::notices::Tone;
 use crate::ui::play::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
@@ -163,7 +164,9 @@ impl LessonPage {
             Act::MoreWords => self.want_words(ctx),
             Act::Notice(text) => self.notify(Tone::Good, text),
             // Only the inspector asks for this.
-            Act::Adopt(address) => chunks::inside().map_or((), |it| (it.adopt)(self, &address)),
+            Act::Adopt(address) => INSIDE_SLOT
+                .get()
+                .map_or((), |it| (it.adopt)(self, &address)),
             Act::Warn(text) => self.notify(Tone::Bad, text.to_owned()),
             moved => self.move_to(moved),
         }

@@ -1,5 +1,7 @@
 //! The controls round the stage: the picker and the menu in the bar, the history strip, and the dock.
 
+use super::actions::ACTIONS_SLOT;
+use super::inside::INSIDE_SLOT;
 use super::{Ask, LessonPage, Mode, Msg, Words};
 use crate::checks::Verdict;
 use crate::i18n::Text;
@@ -8,7 +10,7 @@ use crate::session::Status;
 use crate::sim::{Input, Micros};
 use crate::strings::Strings;
 use crate::ui::act::Act;
-use crate::ui::chunks::{self, Chunk, Coming};
+use crate::ui::chunks::{Chunk, Coming};
 use crate::ui::deferred::Deferred;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{Sign, icon};
@@ -169,13 +171,15 @@ impl LessonPage {
             self.shown.revision,
             panels_coming(ctx),
         );
-        Some(Callback::from(move |window| match chunks::panels() {
-            Some(panels) => (panels.chart)(Charted {
-                chart: chart.clone(),
-                window,
-                revision,
-            }),
-            None => coming.clone(),
+        Some(Callback::from(move |window| {
+            match INSIDE_SLOT.get().map(|inside| inside.panels) {
+                Some(panels) => (panels.chart)(Charted {
+                    chart: chart.clone(),
+                    window,
+                    revision,
+                }),
+                None => coming.clone(),
+            }
         }))
     }
 
@@ -196,9 +200,9 @@ impl LessonPage {
         html! {
             <div class="lesson__controls" onpointerenter={|_: PointerEvent| Chunk::Tools.ahead()}
                 onfocusin={|_: FocusEvent| Chunk::Tools.ahead()}>
-                { chunks::actions().filter(|_| can_repeat).map(|actions| (actions.again)(self)) }
+                { ACTIONS_SLOT.get().filter(|_| can_repeat).map(|actions| (actions.again)(self)) }
                 { play_button(Strings::of(lang), &Status { next_at, ..status.clone() }, self.is_playing(), &links.act) }
-                { chunks::actions().map(|actions| (actions.steps)(self, status)) }
+                { ACTIONS_SLOT.get().map(|actions| (actions.steps)(self, status)) }
                 { self.request(request, Some("request")).filter(|_| !self.is_guided()) }
                 if !self.is_free() {
                     <Dropdown role="break" class="btn" {face}>{ self.unfolded(ctx, |actions| actions.toolbar) }</Dropdown>

@@ -1,12 +1,13 @@
 //! The page while the story drives the run: what *Continue* does, and when it stops.
 
 use super::acts::fetch;
+use super::overlay::TOOLS_SLOT;
 use super::playback::Motion;
 use super::{Ask, LessonPage, Mode};
 use crate::session::{Drive, Driven};
 use crate::sim::Micros;
 use crate::ui::act::Act;
-use crate::ui::chunks::{self, Chunk};
+use crate::ui::chunks::Chunk;
 use crate::ui::modes::{Event, PLAY_TAB, STORY_TAB};
 use crate::ui::notices::Tone;
 use crate::ui::panels::story::Way;
@@ -178,7 +179,7 @@ impl LessonPage {
 
     /// Marks the story as stuck. Its repairs are known once the tools have loaded.
     pub(super) fn find_repairs(&mut self) {
-        let both = chunks::tools().zip(self.run.as_ref());
+        let both = TOOLS_SLOT.get().zip(self.run.as_ref());
         let repairs = both.map(|(tools, run)| (tools.repairs)(&**run.borrow()));
         self.story_state.stuck = Some(repairs.unwrap_or_default());
     }

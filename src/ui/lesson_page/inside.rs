@@ -6,6 +6,7 @@ use crate::i18n::Lang;
 use crate::session::Status;
 use crate::sim::Micros;
 use crate::ui::act::{EventQuery, Window};
+use crate::ui::chunks::Slot;
 use crate::ui::modes::Event;
 use crate::ui::panels::history::{FAULTS_MAX, OPERATIONS_MAX};
 use crate::ui::panels::inspector::{Describe, Props, Queries};
@@ -21,6 +22,9 @@ pub struct Inside {
     pub inspector: fn(&LessonPage, &Status) -> Option<Html>,
     pub adopt: fn(&mut LessonPage, &str),
 }
+
+/// Filled by the chunk `panels`.
+pub(in crate::ui) static INSIDE_SLOT: Slot<Inside> = Slot::new();
 
 pub static INSIDE: Inside = Inside {
     panels: &PANELS,

@@ -1,5 +1,6 @@
 //! Initialising a lesson page: its settings and its run.
 
+use super::actions::ACTIONS_SLOT;
 use super::deadline::Deadline;
 use super::{LessonPage, Links, Mode, Msg, Props, Words, sharing};
 use crate::homework::course::Part;
@@ -73,7 +74,7 @@ pub fn begin(props: &Props, entry: Option<&str>, from_start: bool) -> Opened {
     let lives = is_new && autoplays(&props.route, from_start);
     match (
         lives.then(|| living(&props.route.id, false)).flatten(),
-        chunks::actions(),
+        ACTIONS_SLOT.get(),
     ) {
         (None, Some(actions)) => (actions.open)(props, entry),
         (run, _) => (Modes::alive(chunks::opening(&props.route.id), run), None),

@@ -5,6 +5,7 @@ use crate::session::export::export;
 use crate::session::{Session, repairs};
 use crate::sim::Input;
 use crate::strings::Strings;
+use crate::ui::chunks::Slot;
 use crate::ui::code::code_dialog;
 use crate::ui::hand_in::{HandIn, kept_runs};
 use crate::ui::help::help_dialog;
@@ -35,6 +36,9 @@ pub struct Tools {
     /// Returns the inputs that undo the ongoing faults.
     pub repairs: fn(&dyn Session) -> Vec<Input>,
 }
+
+/// Filled by the chunk `tools`.
+pub(in crate::ui) static TOOLS_SLOT: Slot<Tools> = Slot::new();
 
 /// The tools' chunk.
 pub static TOOLS: Tools = Tools {

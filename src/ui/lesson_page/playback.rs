@@ -1,11 +1,11 @@
 //! Playing a run: one frame after the other, and how often the page is drawn meanwhile.
 
+use super::actions::ACTIONS_SLOT;
 use super::{LessonPage, Mode, Msg};
 use crate::session::Advance;
 use crate::sim::Micros;
 use crate::ui::run::RunCell;
 
-use crate::ui::chunks;
 use crate::ui::deferred::is_beginning;
 
 use crate::ui::play::{Frames, Pace, advance, reduced_motion};
@@ -126,7 +126,7 @@ impl LessonPage {
             return false;
         };
         let before = run.borrow().status().step;
-        let has_ended = match chunks::actions() {
+        let has_ended = match ACTIONS_SLOT.get() {
             Some(actions) => (actions.frame)(self, ctx, &run, frame_ms),
             None => {
                 let ended = self.steady_frame(&run, frame_ms, Micros::MAX);
@@ -232,7 +232,7 @@ impl LessonPage {
             );
         if stops {
             self.pause();
-            if let Some(actions) = chunks::actions() {
+            if let Some(actions) = ACTIONS_SLOT.get() {
                 (actions.tell_end)(self, ended);
             }
         }

@@ -1,5 +1,6 @@
 //! The page's view data: plain data taken from the run and held in `Rc`, so that panels can detect changes cheaply.
 
+use super::actions::ACTIONS_SLOT;
 use super::{LessonPage, Mode};
 use crate::scene::{Scene, Vital};
 use crate::session::{
@@ -9,7 +10,6 @@ use crate::session::{
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
-use crate::ui::chunks;
 use crate::ui::menus::{Facts, RoleRef};
 use crate::ui::violation_card::Violation;
 use kit::board::Staging;
@@ -61,7 +61,7 @@ impl LessonPage {
     /// Refreshes all data from the run.
     pub(super) fn refresh(&mut self) {
         self.refresh_panels();
-        if let Some(actions) = chunks::actions() {
+        if let Some(actions) = ACTIONS_SLOT.get() {
             (actions.refresh)(self);
         } else {
             self.refresh_stage();
@@ -186,7 +186,7 @@ impl LessonPage {
         // At a speed of one thousandth, one real millisecond is one virtual microsecond.
         let steady = Micros(LINGER_MS * u64::from(self.playback.speed_milli));
         let linger = self.free.clock.linger(status.now).unwrap_or(steady);
-        let mut staging = match chunks::actions() {
+        let mut staging = match ACTIONS_SLOT.get() {
             Some(actions) => {
                 (actions.staging)(&**run, linger, self.shown.staged, self.prefs.lang())
             }

@@ -1,7 +1,10 @@
 //! How the page is composed.
 
+use super::actions::ACTIONS_SLOT;
 use super::controls::panels_coming;
 use super::hover::{thing_of, word_of};
+use super::inside::INSIDE_SLOT;
+use super::overlay::TOOLS_SLOT;
 use super::{Ask, LessonPage, Mode, Msg, Open, Tools, Words};
 use crate::i18n::fill;
 use crate::session::{LinkError, Status};
@@ -9,7 +12,7 @@ use crate::sim::digest_hex;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
 use crate::ui::act::{Act, Thing};
-use crate::ui::chunks::{self, Chunk, Coming, over};
+use crate::ui::chunks::{Chunk, Coming, over};
 use crate::ui::deferred::Deferred;
 use crate::ui::focus::has_focus;
 use crate::ui::icons::{Sign, icon};
@@ -33,7 +36,9 @@ use yew::prelude::*;
 impl LessonPage {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let embed = ctx.props().route.embed;
-        let other = chunks::actions().and_then(|actions| (actions.other_page)(self, ctx));
+        let other = ACTIONS_SLOT
+            .get()
+            .and_then(|actions| (actions.other_page)(self, ctx));
         let content = other.unwrap_or_else(|| self.lesson(ctx));
         if embed {
             return html! { <main class="lesson lesson--embed">{ content }</main> };
@@ -105,7 +110,7 @@ impl LessonPage {
         html! {
             <>
                 { self.story(ctx) }
-                { chunks::actions().and_then(|actions| (actions.cover)(self, ctx, &status)) }
+                { ACTIONS_SLOT.get().and_then(|actions| (actions.cover)(self, ctx, &status)) }
                 <section class="lesson__stage" aria-label={strings.stage_name}
                     data-role="run" data-step={status.step.to_string()}
                     data-now-us={status.now.0.to_string()}
@@ -282,7 +287,7 @@ impl LessonPage {
         part: fn(&Tools) -> fn(&Self) -> Html,
         give_up: &Callback<()>,
     ) -> Html {
-        match chunks::tools() {
+        match TOOLS_SLOT.get() {
             Some(tools) => part(tools)(self),
             None => {
                 let on_here = ctx.link().callback(|()| Msg::Here);
@@ -306,7 +311,9 @@ impl LessonPage {
             }
             Words::Missing => return words_missing(ctx, strings),
         };
-        if let Some(other) = chunks::actions().and_then(|actions| (actions.other_story)(self, ctx))
+        if let Some(other) = ACTIONS_SLOT
+            .get()
+            .and_then(|actions| (actions.other_story)(self, ctx))
         {
             return other;
         }
@@ -318,7 +325,7 @@ impl LessonPage {
             self.panes.presenter && !self.panes.story && self.modes.shown.player.is_some();
         let play = (self.modes.tab == PLAY_TAB && !is_caption || is_interrupted)
             .then(|| self.after_action(ctx, |actions| actions.play_panel));
-        let conditions = chunks::actions().map_or_else(
+        let conditions = ACTIONS_SLOT.get().map_or_else(
             || Callback::from(|_| Vec::new()),
             |actions| (actions.conditions)(self),
         );
@@ -367,7 +374,7 @@ impl LessonPage {
         if !self.panes.inside {
             return Html::default();
         }
-        let content = match chunks::inside() {
+        let content = match INSIDE_SLOT.get() {
             Some(inside) => (inside.inspector)(self, status).unwrap_or_default(),
             None => panels_coming(ctx),
         };

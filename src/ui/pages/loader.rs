@@ -23,7 +23,7 @@ pub fn PageLoader(props: &Props) -> Html {
     if let Some(coming) = use_chunks(&props.chunks()) {
         return coming;
     }
-    chunks::pages().map_or_else(Html::default, |pages| {
+    super::PAGES_SLOT.get().map_or_else(Html::default, |pages| {
         (pages.page)(props.page, &props.detail, props.lang)
     })
 }

@@ -18,6 +18,7 @@ pub use loader::{PageLoader, Props};
 use crate::i18n::Lang;
 use crate::strings::Strings;
 use crate::ui::chunks;
+use crate::ui::chunks::Slot;
 use crate::ui::map::page_name;
 use crate::ui::place;
 use crate::ui::route::{LessonRoute, Page};
@@ -38,6 +39,9 @@ pub struct Pages {
     /// Checks a history in a thread, given its text, its model and its initial value.
     pub check: fn(&str, &str, &str, history::Post),
 }
+
+/// Filled by the chunk `pages`.
+pub(in crate::ui) static PAGES_SLOT: Slot<Pages> = Slot::new();
 
 /// The chunk of the pages.
 pub static PAGES: Pages = Pages {

@@ -40,7 +40,6 @@ pub mod why;
 mod wide;
 mod zoom;
 
-use super::settings::Prefs;
 use super::sheet::DEFERRED_STYLE;
 use yew::{Html, html};
 
@@ -53,7 +52,7 @@ pub struct Panels {
     /// Draws the numbers under the stage.
     pub chart: fn(chart::Props) -> Html,
     /// Draws a tab of the story column by its number.
-    story: fn(&Prefs, &story_column::Props, &str) -> Html,
+    pub(in crate::ui) story: story_column::DrawTab,
 }
 
 /// The panels' chunk.

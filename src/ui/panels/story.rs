@@ -9,7 +9,7 @@ use crate::lessons;
 use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};
 use crate::strings::Strings;
 use crate::ui::act::Act;
-use crate::ui::chunks;
+use crate::ui::chunks::Slot;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::route::LessonRoute;
 use crate::ui::settings::use_prefs;
@@ -127,7 +127,7 @@ pub fn StoryPanel(props: &Props) -> Html {
         card.cast::<web_sys::Element>()
             .inspect(|card| card.set_scroll_top(0));
     });
-    let cards = chunks::actions().map(|actions| actions.cards);
+    let cards = CARDS_SLOT.get();
     if let Some(watched) = cards.and_then(|cards| (cards.watched)(strings, props)) {
         return watched;
     }
@@ -158,6 +158,9 @@ pub struct Cards {
     ahead: fn(&Strings, &Props) -> &'static str,
     reading_ms: fn(&Props, usize) -> f64,
 }
+
+/// Filled by the chunk `actions`.
+pub(in crate::ui) static CARDS_SLOT: Slot<Cards> = Slot::new();
 
 pub(crate) static CARDS: Cards = Cards {
     watched,
@@ -231,7 +234,9 @@ fn incident(strings: &Strings, props: &Props) -> Html {
 fn use_card(props: &Props, latest: usize) -> usize {
     let card = use_state(|| (latest, Date::now()));
     let (index, since) = *card;
-    let read_ms = chunks::actions().map_or(0.0, |actions| (actions.cards.reading_ms)(props, index));
+    let read_ms = CARDS_SLOT
+        .get()
+        .map_or(0.0, |cards| (cards.reading_ms)(props, index));
     let setter = card.setter();
     use_effect_with(
         (latest, index, matches!(props.way, Way::Plays | Way::Played)),

@@ -3,7 +3,7 @@
 use super::conditions::ConditionsQuery;
 use super::prose::Prose;
 use super::setup::Specs;
-use super::story::{After, Showing, StoryPanel, Way};
+use super::story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
 use super::tabs::{Tab, Tabs};
 use super::tracks::{next_track, track_tasks};
 use super::variants::{choices, is_taken};
@@ -12,12 +12,13 @@ use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, PredictionView, StoryView, TaskView};
 use crate::strings::Strings;
 use crate::ui::act::Act;
+use crate::ui::chunks::Slot;
 use crate::ui::chunks::{self, Chunk, use_chunks};
 pub use crate::ui::modes::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::modes::{PLAY_TAB, READING_TAB};
 use crate::ui::play_act::PlayAct;
 use crate::ui::progress::keep_solved;
-use crate::ui::settings::use_prefs;
+use crate::ui::settings::{Prefs, use_prefs};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -34,6 +35,12 @@ pub const VARIANTS_TAB: &str = "variants";
 pub const SETUP_TAB: &str = "setup";
 /// The measurements, which open in the inspector: its wide view has room for plots.
 pub const MEASURE_TAB: &str = "measure";
+
+/// Draws a tab other than the first two, by its name.
+pub(in crate::ui) type DrawTab = fn(&Prefs, &Props, &str) -> Html;
+
+/// Filled by the chunk `panels`.
+pub(in crate::ui) static TABS_SLOT: Slot<DrawTab> = Slot::new();
 
 static PLAY: Text = Text::new("Play", "动手");
 static EXPERIMENTS: Text = Text::new("Experiments", "实验");
@@ -120,18 +127,20 @@ pub fn StoryColumn(props: &Props) -> Html {
     let ids = parts.each_ref().map(|part| part.id);
     let on_select = props.on_tab.reform(move |place: usize| ids[place]);
     let coming = use_chunks(if place < 2 { &[] } else { &[Chunk::Panels] });
-    let content = match (place, chunks::panels()) {
+    let content = match (place, TABS_SLOT.get()) {
         (0, _) => story(props),
         (1, _) => props.play.clone().unwrap_or_default(),
-        (_, Some(panels)) => (panels.story)(&prefs, props, props.tab),
+        (_, Some(draw)) => draw(&prefs, props, props.tab),
         (_, None) => coming.unwrap_or_default(),
     };
-    let question = chunks::actions().zip(props.prediction.as_ref().filter(|_| !is_in_story(props)));
+    let question = CARDS_SLOT
+        .get()
+        .zip(props.prediction.as_ref().filter(|_| !is_in_story(props)));
     html! {
         <div class="story-column" data-tab={props.tab}>
             if let Some(course) = &props.course { { course_line(strings, course) } }
             <h1 class="unseen">{ &props.title }</h1>
-            { question.map(|(actions, asked)| (actions.cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
+            { question.map(|(cards, asked)| (cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
             <Tabs label={strings.story} tabs={Vec::from(parts)} selected={place} {on_select}>
                 { content }
             </Tabs>
@@ -180,6 +189,9 @@ pub struct Progress {
     after: fn(&Props) -> After,
 }
 
+/// Filled by the chunk `actions`.
+pub(in crate::ui) static PROGRESS_SLOT: Slot<Progress> = Slot::new();
+
 pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
 
 /// Has the solved tasks saved whenever they change.
@@ -189,8 +201,8 @@ fn use_solved(props: &Props) {
     let watched = (props.tasks.clone(), super::tasks::counts(&props));
     use_effect_with(watched, move |(_, own)| {
         // Watching a solution solves nothing.
-        if let Some(actions) = chunks::actions().filter(|_| *own) {
-            (actions.progress.save_solved)(strings, &props);
+        if let Some(progress) = PROGRESS_SLOT.get().filter(|_| *own) {
+            (progress.save_solved)(strings, &props);
         }
     });
 }
@@ -242,8 +254,9 @@ fn after(props: &Props) -> After {
 /// The first tab: the story.
 fn story(props: &Props) -> Html {
     let (prose, on) = (props.prose, props.on.clone());
-    let after =
-        chunks::actions().map_or_else(After::default, |actions| (actions.progress.after)(props));
+    let after = PROGRESS_SLOT
+        .get()
+        .map_or_else(After::default, |progress| (progress.after)(props));
     let asked = props.prediction.clone().filter(|_| is_in_story(props));
     html! {
         <StoryPanel story={props.story.clone()} watched={props.watched.clone()} way={props.way} showing={props.showing}

@@ -4,6 +4,7 @@
 use super::{Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::{Point, SceneLink, Way, crossed};
 use crate::sim::NodeId;
+use crate::ui::chunks::Slot;
 use crate::ui::stage_tool::StageTool;
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence, segment};
 use wasm_bindgen::JsCast;
@@ -27,6 +28,9 @@ pub struct Gestures {
     pub(super) board: fn(&Staging, &Marks, &Layout, Showing) -> (Board, DrawnMarks),
     pub(super) overlay: fn(&Stage, &StageProps) -> Html,
 }
+
+/// Filled by the chunk `actions`.
+pub(in crate::ui) static GESTURES_SLOT: Slot<Gestures> = Slot::new();
 
 pub static GESTURES: Gestures = Gestures {
     pointer: Stage::pointer,

@@ -24,12 +24,11 @@ use crate::i18n::{Lang, fill};
 use crate::scene::{Glyph, Point};
 use crate::sim::{Input, Micros, NodeId};
 use crate::strings::Strings;
-use crate::ui::chunks;
 use crate::ui::named::{Named, Part, legend};
 use crate::ui::panels::prose::Prose;
 use crate::ui::play::is_touch;
 use crate::ui::size::Watch;
-use gestures::Press;
+use gestures::{GESTURES_SLOT, Press};
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging};
 use std::rc::Rc;
 use web_sys::Element;
@@ -201,8 +200,9 @@ impl Component for Stage {
                 self.draw(ctx.props());
             }
             StageMsg::Pointer(event) => {
-                return chunks::actions()
-                    .is_some_and(|actions| (actions.gestures.pointer)(self, ctx.props(), &event));
+                return GESTURES_SLOT
+                    .get()
+                    .is_some_and(|gestures| (gestures.pointer)(self, ctx.props(), &event));
             }
             StageMsg::Click(hit) => {
                 let press = core::mem::take(&mut self.press);
@@ -253,7 +253,7 @@ impl Component for Stage {
                         { fill(Strings::of(lang).undrawn, &[&board.scene.undrawn.to_string()]) }
                     </text>
                 }
-                { chunks::actions().map(|actions| (actions.gestures.overlay)(self, props)) }
+                { GESTURES_SLOT.get().map(|gestures| (gestures.overlay)(self, props)) }
             </svg>
         }
     }
@@ -308,8 +308,8 @@ impl Stage {
             name_of: &name_of,
         };
         let (staging, marks) = (&*props.staging, props.marks.clone().unwrap_or_default());
-        let (mut board, marks) = match chunks::actions() {
-            Some(actions) => (actions.gestures.board)(staging, &marks, &self.layout, showing),
+        let (mut board, marks) = match GESTURES_SLOT.get() {
+            Some(gestures) => (gestures.board)(staging, &marks, &self.layout, showing),
             None => (
                 Board::moving(staging.clone(), &self.layout, showing),
                 DrawnMarks::default(),

@@ -13,7 +13,7 @@ mod view;
 mod work;
 mod worker_pool;
 
-use super::class::{Post, Working};
+use super::lab::worker::{Post, Working};
 use super::route::LessonRoute;
 use super::settings::use_prefs;
 use super::sheet::Sheet;
@@ -22,6 +22,7 @@ use crate::i18n::{Lang, Text};
 use crate::session::LinkError;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
+use crate::ui::chunks::Slot;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use workshop::{Assignment, CodeLink};
@@ -38,6 +39,9 @@ pub struct WorkshopParts {
     /// Carries out an order in a thread.
     pub work: fn(Vec<u8>, Post) -> Working,
 }
+
+/// Filled by the chunk `workshop`.
+pub(in crate::ui) static WORKSHOP_SLOT: Slot<WorkshopParts> = Slot::new();
 
 /// The chunk.
 pub static WORKSHOP: WorkshopParts = WorkshopParts {

@@ -1,6 +1,6 @@
 //! A thread's share of a check.
 
-use crate::ui::class::Post;
+use crate::ui::lab::worker::Post;
 use crate::ui::python;
 use ::python::Python;
 use serde::{Deserialize, Serialize};

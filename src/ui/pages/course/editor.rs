@@ -8,6 +8,7 @@ use crate::i18n::{Lang, fill, say};
 use crate::lessons;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks::{self, use_chunks};
+use crate::ui::class::CLASS_SLOT;
 use crate::ui::copy_button::CopyButton;
 use crate::ui::focus::come_to;
 use crate::ui::map::page_link;
@@ -91,7 +92,7 @@ pub fn Teach(props: &Props) -> Html {
             { copying(lang, &syllabus, &set) }
             { result(lang, &syllabus) }
             { earlier_course(lang, &syllabus, &set) }
-            { coming.or_else(|| Some((chunks::class()?.grading)(&syllabus, lang))) }
+            { coming.or_else(|| Some((CLASS_SLOT.get()?.grading)(&syllabus, lang))) }
         </>
     }
 }
@@ -290,7 +291,7 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
                 <div class="beside__row">
                     <CopyButton label={lab.teach_copy} text={address} {lang} />
                     <a class="btn" href={hash}>{ lab.teach_open }</a>
-                    { chunks::class().map(|class| (class.package)(syllabus, lang)) }
+                    { CLASS_SLOT.get().map(|class| (class.package)(syllabus, lang)) }
                 </div>
             }
         </section>

@@ -1,0 +1,176 @@
+//! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
+//! that no layer imports a later one.
+
+use super::chunks::{CLASS_CHUNK, Chunk, WORKSHOP_CHUNK};
+use super::class::{self, CLASS, ClassParts};
+use super::home::{self, HOME, Home};
+use super::lab::{self, LabParts, PARTS, worker};
+use super::lesson_page::actions::{self, ACTIONS, Actions};
+use super::lesson_page::inside::{self, INSIDE, Inside};
+use super::lesson_page::overlay::{self, TOOLS, Tools};
+use super::pages::{self, PAGES, Pages};
+use super::panels::{Panels, story, story_column};
+use super::sheet::wear;
+use super::stage::gestures;
+use super::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
+use super::{shell, timeline};
+use crate::chunk::Missing;
+
+kit::chunk! {
+    lab;
+    /// The lab.
+    fn fetch_lab() -> &'static LabParts { &PARTS }
+}
+
+kit::chunk! {
+    pages;
+    /// The pages beside the lessons.
+    fn fetch_pages() -> &'static Pages { &PAGES }
+}
+
+kit::chunk! {
+    actions;
+    /// What answers the reader in a lesson.
+    fn fetch_actions() -> &'static Actions { &ACTIONS }
+}
+
+kit::chunk! {
+    tools;
+    /// Menus and dialogs.
+    fn fetch_tools() -> &'static Tools { &TOOLS }
+}
+
+kit::chunk! {
+    panels;
+    /// The inspector, and the tabs of the story besides the first.
+    fn fetch_panels() -> &'static Inside { &INSIDE }
+}
+
+kit::chunk! {
+    home;
+    /// The home page.
+    fn fetch_home() -> &'static Home { &HOME }
+}
+
+kit::chunk! {
+    class;
+    /// Grading and packing.
+    fn fetch_class() -> &'static ClassParts { &CLASS }
+}
+
+kit::chunk! {
+    workshop;
+    /// The workshop.
+    fn fetch_workshop() -> &'static WorkshopParts { &WORKSHOP }
+}
+
+/// The chunks that [`load`] knows.
+#[cfg(not(feature = "split"))]
+pub const CHUNKS: [Chunk; 8] = [
+    Chunk::Lab,
+    Chunk::Pages,
+    Chunk::Actions,
+    Chunk::Tools,
+    Chunk::Panels,
+    Chunk::Home,
+    CLASS_CHUNK,
+    WORKSHOP_CHUNK,
+];
+
+/// Fetches a chunk, applies its styles and fills its slots.
+pub async fn load(chunk: Chunk) -> Result<(), Missing> {
+    match chunk {
+        Chunk::Lab => wear(fill_lab(fetch_lab().await?).style),
+        Chunk::Pages => wear(fill_pages(fetch_pages().await?).style),
+        Chunk::Tools => wear(fill_tools(fetch_tools().await?).style),
+        Chunk::Panels => wear(fill_panels(fetch_panels().await?).style),
+        Chunk::Actions => fill_actions(fetch_actions().await?),
+        Chunk::Home => home::HOME_SLOT.fill(fetch_home().await?),
+        CLASS_CHUNK => fill_class(fetch_class().await?),
+        WORKSHOP_CHUNK => fill_workshop(fetch_workshop().await?),
+        Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
+    }
+    Ok(())
+}
+
+/// A page in one piece has every chunk, and its styles, from the start.
+#[cfg(not(feature = "split"))]
+pub fn fill_all() {
+    static FILLED: std::sync::Once = std::sync::Once::new();
+    FILLED.call_once(|| {
+        fill_lab(&PARTS);
+        fill_pages(&PAGES);
+        fill_tools(&TOOLS);
+        fill_panels(&INSIDE);
+        fill_actions(&ACTIONS);
+        home::HOME_SLOT.fill(&HOME);
+        fill_class(&CLASS);
+        fill_workshop(&WORKSHOP);
+    });
+}
+
+fn fill_lab(parts: &'static LabParts) -> &'static LabParts {
+    lab::LAB_SLOT.fill(parts);
+    parts
+}
+
+fn fill_pages(parts: &'static Pages) -> &'static Pages {
+    pages::PAGES_SLOT.fill(parts);
+    worker::HISTORY_SLOT.fill(&parts.check);
+    parts
+}
+
+fn fill_tools(parts: &'static Tools) -> &'static Tools {
+    overlay::TOOLS_SLOT.fill(parts);
+    shell::HELP_SLOT.fill(&parts.help);
+    parts
+}
+
+fn fill_panels(parts: &'static Inside) -> &'static Panels {
+    inside::INSIDE_SLOT.fill(parts);
+    story_column::TABS_SLOT.fill(&parts.panels.story);
+    parts.panels
+}
+
+fn fill_actions(parts: &'static Actions) {
+    actions::ACTIONS_SLOT.fill(parts);
+    story::CARDS_SLOT.fill(parts.cards);
+    story_column::PROGRESS_SLOT.fill(parts.progress);
+    timeline::EXTRAS_SLOT.fill(parts.timeline);
+    gestures::GESTURES_SLOT.fill(parts.gestures);
+}
+
+fn fill_class(parts: &'static ClassParts) {
+    class::CLASS_SLOT.fill(parts);
+    worker::GRADING_SLOT.fill(&parts.work);
+}
+
+fn fill_workshop(parts: &'static WorkshopParts) {
+    WORKSHOP_SLOT.fill(parts);
+    worker::CHECKING_SLOT.fill(&parts.work);
+}
+
+/// The lab, if loaded.
+pub fn lab() -> Option<&'static LabParts> {
+    lab::LAB_SLOT.get()
+}
+
+/// The pages other than lessons, if loaded.
+pub fn pages() -> Option<&'static Pages> {
+    pages::PAGES_SLOT.get()
+}
+
+/// The menus and dialogs, if loaded.
+pub fn tools() -> Option<&'static Tools> {
+    overlay::TOOLS_SLOT.get()
+}
+
+/// The inspector and the story tabs, if loaded.
+pub fn panels() -> Option<&'static Panels> {
+    Some(inside::INSIDE_SLOT.get()?.panels)
+}
+
+/// The home page, if loaded.
+pub fn home() -> Option<&'static Home> {
+    home::HOME_SLOT.get()
+}
