@@ -3,7 +3,7 @@
 use super::dropdown::Dropdown;
 use super::icons::{Sign, icon};
 use super::map::page_links;
-use super::route::only_lang;
+use super::model::route::only_lang;
 use super::settings::{Prefs, Settings, Theme};
 use super::shell::Props;
 use crate::i18n::{Lang, Text};

@@ -10,9 +10,9 @@ use super::home::FIRST;
 use super::lesson_page::autoplays;
 pub use super::lesson_page::prepared::living; // Released.
 use super::lesson_page::prepared::prepare;
+use super::model::route::Route;
 use super::moment;
 use super::place;
-use super::route::Route;
 use super::settings::Settings;
 use super::texts;
 use crate::session::Session;

@@ -1,7 +1,7 @@
 //! The blank screen of presenter mode. A clicker's button for it sends `.` or B, as slides expect.
 
-use super::act::Act;
 use super::keyboard::key_name;
+use super::model::act::Act;
 use super::settings::use_prefs;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;

@@ -1,7 +1,7 @@
 //! The names of the branches of a run, on the timeline.
 
-use super::act::Act;
 use super::icons::{Sign, icon};
+use super::model::act::Act;
 use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::session::BranchInfo;

@@ -1,6 +1,22 @@
 //! The released paths of `ui`. The page itself imports nothing from here.
 
+/// Declares each released module, with the items that it has.
+macro_rules! modules {
+    ($($name:ident { $($items:tt)* })*) => {$(
+        #[doc = concat!("The page's `", stringify!($name), "`.")]
+        pub mod $name {
+            pub use crate::ui::{$($items)*};
+        }
+    )*};
+}
+
 pub use crate::homework::course;
+
+modules! {
+    act { model::act::* }
+    route { model::route::* }
+    said { model::sharer_note::* }
+}
 
 /// The former name of [`deferred`](crate::ui::deferred).
 #[cfg(target_arch = "wasm32")]

@@ -1,8 +1,8 @@
 //! The hand-in dialog, which produces the submission that a teacher grades: one line per task.
 
 use super::dialog::Dialog;
+use super::model::route::LessonRoute;
 use super::place;
-use super::route::LessonRoute;
 use super::settings::use_prefs;
 use super::share::CopyField;
 use super::store;

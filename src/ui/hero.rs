@@ -4,9 +4,9 @@
 use super::deferred::{Deferred, is_beginning};
 use super::icons::{Sign, icon};
 use super::map::{fetch_ahead, number};
+use super::model::route::LessonRoute;
 use super::named::Named;
 use super::play::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
-use super::route::LessonRoute;
 use super::stage::pick::toggled;
 use super::stage::{Painter, Pick, Stage};
 use crate::checks::Verdict;

@@ -7,8 +7,8 @@ use super::deferred::Deferred;
 use super::icons::{Sign, icon};
 use super::progress::{may_go, solved_before};
 
+use super::model::route::{LessonRoute, Page};
 use super::place;
-use super::route::{LessonRoute, Page};
 use super::store::{self, use_other_tabs};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons::{self, Story};

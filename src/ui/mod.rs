@@ -4,10 +4,6 @@
 //! emit an [`act::Act`] for each of the reader's actions, so each panel can be mounted and tested in isolation.
 //! Routes and actions are plain data too, and compile natively.
 
-pub mod act;
-pub mod route;
-pub mod said;
-
 mod compat;
 
 pub use compat::*;
@@ -56,8 +52,6 @@ pub mod hero;
 pub mod home;
 #[cfg(target_arch = "wasm32")]
 pub mod icons;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod key_name;
 #[cfg(target_arch = "wasm32")]
 mod keyboard;
 #[cfg(target_arch = "wasm32")]
@@ -68,14 +62,11 @@ pub mod lab;
 pub mod lesson_page;
 #[cfg(target_arch = "wasm32")]
 pub mod live;
-#[cfg(any(target_arch = "wasm32", test))]
-mod loopback;
 #[cfg(target_arch = "wasm32")]
 pub mod map;
 #[cfg(target_arch = "wasm32")]
 pub mod menus;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod modes;
+mod model;
 #[cfg(target_arch = "wasm32")]
 pub mod moment;
 #[cfg(target_arch = "wasm32")]
@@ -97,25 +88,17 @@ pub mod place;
 #[cfg(target_arch = "wasm32")]
 pub mod play;
 #[cfg(target_arch = "wasm32")]
-mod play_act;
-#[cfg(target_arch = "wasm32")]
 mod progress;
 #[cfg(target_arch = "wasm32")]
 mod python;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod renumbering;
 #[cfg(target_arch = "wasm32")]
 mod room;
 #[cfg(target_arch = "wasm32")]
 pub mod roving;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod run;
 #[cfg(target_arch = "wasm32")]
 mod seat;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod seed_queue;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
 #[cfg(target_arch = "wasm32")]
@@ -129,13 +112,9 @@ mod size;
 #[cfg(target_arch = "wasm32")]
 pub mod stage;
 #[cfg(target_arch = "wasm32")]
-mod stage_tool;
-#[cfg(target_arch = "wasm32")]
 pub mod store;
 #[cfg(target_arch = "wasm32")]
 pub mod stored;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod stories;
 #[cfg(target_arch = "wasm32")]
 pub mod texts;
 #[cfg(target_arch = "wasm32")]

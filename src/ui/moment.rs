@@ -1,7 +1,7 @@
 //! A run's position when the reader left its page, restored by Back, Forward and Reload. It is saved per browser
 //! history entry, so a newly opened lesson starts from the beginning.
 
-use super::run::RunCell;
+use super::model::run::RunCell;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 //!
 //! `netsplit serve` names its address in the room's network as `data-room` of each page. The first load uses none of this.
 
-use super::loopback;
+use super::model::loopback;
 use crate::strings::Strings;
 use yew::prelude::*;
 

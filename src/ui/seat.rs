@@ -1,6 +1,6 @@
 //! The course that the page is in, and the reader's own seeds if it gives each student some.
 
-use super::route::{Page, Route, asks_playground};
+use super::model::route::{Page, Route, asks_playground};
 use super::{place, store};
 use crate::homework::course::Part;
 use crate::homework::query::value;

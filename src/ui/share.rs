@@ -5,8 +5,8 @@ pub use super::clipboard::copy; // Released.
 use super::dialog::Dialog;
 use super::download::save;
 use super::icons::{Sign, icon};
+use super::model::sharer_note::{CHARS_MAX, clean, encoded};
 use super::room;
-use super::said::{CHARS_MAX, clean, encoded};
 use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::session::LinkError;

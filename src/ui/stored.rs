@@ -4,9 +4,9 @@
 
 use super::deferred::{Slice, next_task};
 use super::lesson_page::LessonPage;
+use super::model::route::LessonRoute;
+use super::model::run::{OpenedRun, cell};
 use super::moment;
-use super::route::LessonRoute;
-use super::run::{OpenedRun, cell};
 use super::settings::use_prefs;
 use super::shell::Shell;
 use super::texts;

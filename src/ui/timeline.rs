@@ -4,9 +4,9 @@ mod lanes;
 
 pub use lanes::LanesQuery;
 
-use super::act::Act;
 use super::branches::BranchName;
 use super::icons::{Sign, icon};
+use super::model::act::Act;
 use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::scene::Stretch;

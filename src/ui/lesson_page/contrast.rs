@@ -5,7 +5,7 @@ use crate::i18n::Text;
 use crate::session::{Session, Without};
 use crate::sim::Micros;
 use crate::ui::chunks;
-use crate::ui::modes::Event;
+use crate::ui::model::modes::Event;
 use yew::prelude::*;
 
 static WITH: Text = Text::new("In the story", "讲解中");

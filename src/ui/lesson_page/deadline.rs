@@ -6,7 +6,7 @@ use crate::i18n::fill;
 use crate::session::{MarkKind, PropertyView, Session};
 use crate::sim::Micros;
 use crate::strings::Strings;
-use crate::ui::route::LessonRoute;
+use crate::ui::model::route::LessonRoute;
 use crate::ui::violation_card::Violation;
 use std::rc::Rc;
 

@@ -6,13 +6,13 @@ use super::playback::Motion;
 use super::{Ask, LessonPage, Mode};
 use crate::session::{Drive, Driven};
 use crate::sim::Micros;
-use crate::ui::act::Act;
 use crate::ui::chunks::Chunk;
-use crate::ui::modes::{Event, PLAY_TAB, STORY_TAB};
+use crate::ui::model::act::Act;
+use crate::ui::model::modes::{Event, PLAY_TAB, STORY_TAB};
+use crate::ui::model::run::RunCell;
 use crate::ui::notices::Tone;
 use crate::ui::panels::story::Way;
 use crate::ui::panels::story_column::MEASURE_TAB;
-use crate::ui::run::RunCell;
 use yew::prelude::Context;
 
 /// The most steps that are looked through for the next event worth seeing.

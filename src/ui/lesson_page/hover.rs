@@ -2,7 +2,7 @@
 //! the text.
 
 use super::{LessonPage, Words};
-use crate::ui::act::Thing;
+use crate::ui::model::act::Thing;
 use crate::ui::named::{Named, named, terms_of};
 use crate::ui::stage::picked;
 use wasm_bindgen::JsCast;

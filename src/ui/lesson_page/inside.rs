@@ -5,15 +5,15 @@ use super::{LessonPage, Mode};
 use crate::i18n::Lang;
 use crate::session::Status;
 use crate::sim::Micros;
-use crate::ui::act::{EventQuery, Window};
 use crate::ui::chunks::Slot;
-use crate::ui::modes::Event;
+use crate::ui::model::act::{EventQuery, Window};
+use crate::ui::model::modes::Event;
+use crate::ui::model::route::Route;
+use crate::ui::model::run::RunCell;
 use crate::ui::panels::history::{FAULTS_MAX, OPERATIONS_MAX};
 use crate::ui::panels::inspector::{Describe, Props, Queries};
 use crate::ui::panels::logs::StateLogs;
 use crate::ui::panels::{PANELS, Panels};
-use crate::ui::route::Route;
-use crate::ui::run::RunCell;
 use yew::prelude::*;
 
 /// The exports of the panels chunk.

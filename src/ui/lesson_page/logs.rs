@@ -3,10 +3,10 @@
 use super::LessonPage;
 use crate::strings::PlayStrings;
 use crate::ui::focus::leave_after_pointer;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::run::OpenedRun;
 use crate::ui::panels::logs::LogsPanel;
 use crate::ui::play::is_medium;
-use crate::ui::play_act::PlayAct;
-use crate::ui::run::OpenedRun;
 use crate::ui::sheet::Sheet;
 use kit::session::LogReader;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
-//! Carries out what [`Modes`](crate::ui::modes::Modes) decides. Part of the chunk `actions`.
+//! Carries out what [`Modes`](crate::ui::model::modes::Modes) decides. Part of the chunk `actions`.
 
 use super::playback::Motion;
 use super::{LessonPage, Links, Mode};
-use crate::ui::act::Act;
-use crate::ui::modes::{Event, PLAY_TAB, TASKS_TAB};
+use crate::ui::model::act::Act;
+use crate::ui::model::modes::{Event, PLAY_TAB, TASKS_TAB};
 use crate::ui::notices::Tone;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use super::actions::ACTIONS_SLOT;
 use super::{LessonPage, Mode, Msg};
 use crate::session::Advance;
 use crate::sim::Micros;
-use crate::ui::run::RunCell;
+use crate::ui::model::run::RunCell;
 
 use crate::ui::deferred::is_beginning;
 

@@ -6,10 +6,10 @@ use crate::i18n::fill;
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
-use crate::ui::modes::{Authorship, Event, STORY_TAB};
+use crate::ui::model::modes::{Authorship, Event, STORY_TAB};
+use crate::ui::model::run::RunCell;
+use crate::ui::model::stage_tool::StageTool;
 use crate::ui::notices::Tone;
-use crate::ui::run::RunCell;
-use crate::ui::stage_tool::StageTool;
 use kit::session::playground::{Player, Tick};
 
 /// What is to be pressed next.

@@ -6,9 +6,9 @@ use crate::i18n::fill;
 use crate::strings::PlayStrings;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::map::question;
-use crate::ui::modes::STORY_TAB;
-use crate::ui::play_act::PlayAct;
-use crate::ui::stage_tool::StageTool;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::modes::STORY_TAB;
+use crate::ui::model::stage_tool::StageTool;
 use kit::session::playground::{Player, PlaygroundView, SuggestionView};
 use yew::prelude::*;
 

@@ -3,12 +3,12 @@
 use super::{LessonPage, Open};
 use crate::session::{Advance, LinkError};
 use crate::sim::Micros;
-use crate::ui::act::Act;
+use crate::ui::model::act::Act;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::model::run::RunCell;
+use crate::ui::model::sharer_note::decoded;
 use crate::ui::place;
 use crate::ui::play::advance;
-use crate::ui::route::LessonRoute;
-use crate::ui::run::RunCell;
-use crate::ui::said::decoded;
 use crate::ui::share::Shared;
 use std::rc::Rc;
 use yew::prelude::*;

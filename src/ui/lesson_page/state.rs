@@ -5,7 +5,7 @@ use super::deadline::Deadline;
 use super::{Open, Words};
 use crate::session::{Drive, EventRow, LinkError};
 use crate::sim::{Input, Micros, NodeId};
-use crate::ui::act::Thing;
+use crate::ui::model::act::Thing;
 use crate::ui::moment::Keeper;
 use crate::ui::notices::Notice;
 use std::rc::Rc;

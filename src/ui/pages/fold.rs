@@ -3,7 +3,7 @@
 use crate::i18n::Lang;
 use crate::session::About;
 use crate::strings::LabStrings;
-use crate::ui::route::LessonRoute;
+use crate::ui::model::route::LessonRoute;
 use yew::prelude::*;
 
 /// What a fold says of its lesson.

@@ -20,8 +20,8 @@ use crate::strings::Strings;
 use crate::ui::chunks;
 use crate::ui::chunks::Slot;
 use crate::ui::map::page_name;
+use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::place;
-use crate::ui::route::{LessonRoute, Page};
 use crate::ui::sheet::{DEFERRED_STYLE, Sheet};
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::session::TaskCondition;
 use crate::strings::PlayStrings;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::play_act::PlayAct;
+use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::settings::use_prefs;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::session::EventRow;
 use crate::session::{Crossing, Cut, CutMove, SpaceTime, SpaceTimeArrow};
 use crate::sim::{Micros, NodeId, RecordId};
 use crate::strings::{DiagramStrings, Strings};
-use crate::ui::act::{Act, EventQuery};
+use crate::ui::model::act::{Act, EventQuery};
 use crate::ui::stage::px;
 use std::cell::RefCell;
 use std::rc::Rc;

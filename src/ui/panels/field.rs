@@ -7,7 +7,7 @@ use crate::i18n::fill;
 use crate::scene::Axis;
 use crate::session::{Crossing, EventKind, EventRow, News, SpaceTime, SpaceTimeArrow};
 use crate::sim::{Micros, NodeId, RecordId, sin_cos};
-use crate::ui::act::Act;
+use crate::ui::model::act::Act;
 use crate::ui::stage::px;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::i18n::{Lang, fill};
 use crate::session::{FaultSpan, Operation, Outcome};
 use crate::sim::Micros;
 use crate::strings::{DiagramStrings, Strings};
-use crate::ui::act::Act;
+use crate::ui::model::act::Act;
 use crate::ui::stage::px;
 use yew::prelude::*;
 

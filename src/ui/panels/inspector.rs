@@ -13,7 +13,7 @@ use crate::session::{
     SpaceTime,
 };
 use crate::sim::{Micros, NodeId};
-use crate::ui::act::{Act, EventQuery, Window};
+use crate::ui::model::act::{Act, EventQuery, Window};
 use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use yew::prelude::*;

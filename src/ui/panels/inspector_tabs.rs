@@ -9,8 +9,8 @@ use super::spacetime::SpaceTimePanel;
 use super::waterfall::WaterfallPanel;
 use crate::i18n::Lang;
 use crate::strings::MoreStrings;
-use crate::ui::act::Act;
 use crate::ui::lab::{Lab, Panel};
+use crate::ui::model::act::Act;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the first.

@@ -2,7 +2,7 @@
 
 use crate::i18n::{Lang, fill};
 use crate::strings::PlayStrings;
-use crate::ui::run::OpenedRun;
+use crate::ui::model::run::OpenedRun;
 use crate::ui::settings::use_prefs;
 use crate::ui::size::use_size;
 use kit::board::Staging;

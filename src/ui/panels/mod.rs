@@ -1,6 +1,6 @@
 //! The panels round the stage: the inspector's tabs on one side, the story's on the other.
 //!
-//! A panel takes plain data and emits [`Act`](super::act::Act)s. It uses queries for data that it needs only while
+//! A panel takes plain data and emits [`Act`](super::model::act::Act)s. It uses queries for data that it needs only while
 //! open (event rows, a window of the space-time diagram), so closed panels cost nothing during playback.
 
 pub mod chart;

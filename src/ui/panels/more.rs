@@ -5,7 +5,7 @@ use super::question::question;
 use crate::homework::course::Part;
 use crate::strings::Strings;
 use crate::ui::map::{page_link, page_links};
-use crate::ui::route::{LessonRoute, Page};
+use crate::ui::model::route::{LessonRoute, Page};
 use yew::prelude::*;
 
 /// Explanations, mistakes, notes for teachers and sources, each folded until it is asked for.

@@ -12,7 +12,7 @@ use crate::scene::{Axis, Scope};
 use crate::session::{BranchInfo, Crossing, Cut, EventRow, News, Sieve, Sort, SpaceTime};
 use crate::sim::{Micros, NodeId, RecordId};
 use crate::strings::{DiagramStrings, MoreStrings};
-use crate::ui::act::{Act, EventQuery, Window};
+use crate::ui::model::act::{Act, EventQuery, Window};
 use crate::ui::settings::{Prefs, Settings};
 use crate::ui::stage::px;
 use std::cell::RefCell;

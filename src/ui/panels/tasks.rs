@@ -8,16 +8,17 @@ use crate::homework::known;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, TaskView, asked_rule};
 use crate::strings::{PlayStrings, Strings};
-use crate::ui::act::Act;
+use crate::ui::chunks;
 use crate::ui::focus::come_to;
 use crate::ui::map::page_link;
+use crate::ui::model::act::Act;
+use crate::ui::model::route::Page;
+use crate::ui::model::stories;
 use crate::ui::progress;
 pub use crate::ui::progress::{keep, keep_solved, light, solved_before}; // Released.
-use crate::ui::route::Page;
 use crate::ui::seat;
 use crate::ui::settings::use_prefs;
 use crate::ui::store::{self, use_other_tabs};
-use crate::ui::{chunks, stories};
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -6,11 +6,11 @@ use crate::i18n::Lang;
 use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
-use crate::ui::act::Act;
 use crate::ui::chunks;
 use crate::ui::map;
 pub use crate::ui::map::FURTHER; // Released.
-use crate::ui::stories::{is_withheld, running_demonstration, story_params};
+use crate::ui::model::act::Act;
+use crate::ui::model::stories::{is_withheld, running_demonstration, story_params};
 use yew::prelude::*;
 
 /// A button for each, which begins a run of it; nothing for a lesson that is all one.
@@ -45,7 +45,7 @@ pub(in crate::ui) fn tracks_row_in(
 
 /// The track that a run is of.
 pub fn running_track(run: &dyn Session) -> Option<&'static Track> {
-    crate::ui::stories::running(chunks::opening(run.about().id)?, run.params())
+    crate::ui::model::stories::running(chunks::opening(run.about().id)?, run.params())
 }
 
 /// The next track after the one that is running, of those that the course has, and the act that begins it.

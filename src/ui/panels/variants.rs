@@ -6,10 +6,10 @@ use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
-use crate::ui::act::Act;
 use crate::ui::chunks;
 use crate::ui::map::page_link;
-use crate::ui::route::Page;
+use crate::ui::model::act::Act;
+use crate::ui::model::route::Page;
 use std::rc::Rc;
 use yew::prelude::*;
 

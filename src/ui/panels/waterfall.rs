@@ -6,7 +6,7 @@ use crate::i18n::{Lang, fill};
 use crate::scene::{Axis, Span, SpanId, SpanRow, span_rows};
 use crate::sim::Micros;
 use crate::strings::{DiagramStrings, Strings};
-use crate::ui::act::{Act, Window};
+use crate::ui::model::act::{Act, Window};
 use crate::ui::settings::use_prefs;
 use crate::ui::stage::px;
 use wasm_bindgen::JsCast;

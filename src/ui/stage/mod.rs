@@ -11,7 +11,7 @@ pub mod shapes;
 mod tool_bar;
 pub mod words;
 
-pub(super) use super::stage_tool::StageTool;
+pub(super) use super::model::stage_tool::StageTool;
 pub use crate::ui::focus::focus;
 pub use keys::element_of;
 pub(super) use keys::picked;

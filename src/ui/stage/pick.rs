@@ -1,6 +1,6 @@
 //! How things on the stage are named in its markup.
 
-pub use crate::ui::act::Thing as Pick;
+pub use crate::ui::model::act::Thing as Pick;
 
 use crate::scene::{Scene, Vital};
 use crate::sim::{Input, MessageFault, MessageId, NodeFault, NodeId};

@@ -4,10 +4,10 @@ use crate::strings::PlayStrings;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::focus::leave_after_pointer;
 use crate::ui::icons::{PlaySign, Sign, icon};
-use crate::ui::play_act::PlayAct;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::stage_tool::StageTool;
 use crate::ui::roving::use_roving;
 use crate::ui::settings::use_prefs;
-use crate::ui::stage_tool::StageTool;
 use yew::prelude::*;
 
 /// The properties of [`ToolBar`].

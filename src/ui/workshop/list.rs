@@ -4,7 +4,7 @@ use super::{TITLE, address, drafts};
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::route::LessonRoute;
+use crate::ui::model::route::LessonRoute;
 use workshop::{LISTED, Listed};
 use yew::prelude::*;
 

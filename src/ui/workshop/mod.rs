@@ -14,7 +14,7 @@ mod work;
 mod worker_pool;
 
 use super::lab::worker::{Post, Working};
-use super::route::LessonRoute;
+use super::model::route::LessonRoute;
 use super::settings::use_prefs;
 use super::sheet::Sheet;
 use super::shell::Shell;

@@ -2,8 +2,8 @@
 
 use super::work::{Done, Job, Order, instances};
 use crate::ui::lab::thread::{OF_WORKSHOP, Thread, Word};
+use crate::ui::model::seed_queue::{Outcome, SeedQueue};
 use crate::ui::python::THREADS_INSTANCES;
-use crate::ui::seed_queue::{Outcome, SeedQueue};
 use std::rc::Rc;
 use workshop::{Assignment, RUNS_DEFAULT, Report};
 use yew::Callback;

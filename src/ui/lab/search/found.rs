@@ -11,8 +11,8 @@ use crate::ui::copy_button::CopyButton;
 use crate::ui::hand_in::run_address;
 use crate::ui::icons::Sign;
 use crate::ui::lab::background::{End, Explored, Way};
+use crate::ui::model::route::LessonRoute;
 use crate::ui::room;
-use crate::ui::route::LessonRoute;
 use yew::prelude::*;
 
 /// The result, when there is one.

@@ -9,9 +9,9 @@ use crate::lessons;
 use crate::session::About;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
+use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::panels::more::quizzes;
 use crate::ui::panels::prose::{Prose, prose_text};
-use crate::ui::route::{LessonRoute, Page};
 use yew::prelude::*;
 
 /// The properties of [`Guide`].

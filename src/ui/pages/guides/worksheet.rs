@@ -4,11 +4,11 @@ use super::print;
 use crate::i18n::{Lang, Text};
 use crate::strings::{LabStrings, Strings};
 use crate::ui::chunks;
+use crate::ui::model::route::LessonRoute;
 use crate::ui::pages::address;
 use crate::ui::pages::lesson_prose::use_words;
 use crate::ui::panels::prose::{halves, prose_text};
 use crate::ui::room;
-use crate::ui::route::LessonRoute;
 use yew::prelude::*;
 
 /// What follows the lesson in its address: `#/guide/raft/sheet`.

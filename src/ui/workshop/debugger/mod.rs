@@ -12,10 +12,10 @@ pub use tracing::Tracing;
 
 use crate::i18n::{Lang, Text};
 use crate::sim::MessageId;
-use crate::ui::act::Act;
 use crate::ui::lesson_page::hosted::Moment;
+use crate::ui::model::act::Act;
+use crate::ui::model::renumbering::Renumbering;
 use crate::ui::panels::tabs::{Tab, Tabs};
-use crate::ui::renumbering::Renumbering;
 use std::rc::Rc;
 use workshop::trace::{Step, Trace};
 use yew::prelude::*;

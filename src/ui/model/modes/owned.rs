@@ -5,7 +5,7 @@ use super::given::Given;
 use crate::session::script::Entry;
 use crate::session::{Session, TaskView};
 use crate::sim::{Input, InputError, Micros};
-use crate::ui::run::{RunCell, cell};
+use crate::ui::model::run::{RunCell, cell};
 use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use std::cell::Ref;

@@ -8,8 +8,8 @@ use super::{
 };
 use crate::lessons::Opening;
 use crate::session::asked_rule;
-use crate::ui::route::LessonRoute;
-use crate::ui::run::RunCell;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::model::run::RunCell;
 use kit::session::playground::Player;
 
 /// How the reader comes to a run that does not play by itself.

@@ -3,7 +3,7 @@
 use super::*;
 use crate::session::{Drive, Driven};
 use crate::sim::{Input, Micros, NodeFault, NodeId};
-use crate::ui::route::LessonRoute;
+use crate::ui::model::route::LessonRoute;
 use proptest::prelude::*;
 
 #[derive(Copy, Clone, Debug)]

@@ -84,9 +84,9 @@ pub struct LessonRoute {
     pub id: String,
     /// A run to open; see [`crate::session::Session::link`].
     pub run: Option<String>,
-    /// The sharer's note on the run, as returned by [`super::said::encoded`].
+    /// The sharer's note on the run, as returned by [`super::sharer_note::encoded`].
     pub said: Option<String>,
-    /// A stored run to open; see [`super::stored`]. A run goes before it.
+    /// A stored run to open; see [`crate::ui::stored`]. A run goes before it.
     pub show: Option<String>,
     /// The task to open: the run begins as it asks.
     pub task: Option<String>,
@@ -148,7 +148,7 @@ pub fn asked_story(hash: &str) -> Option<&str> {
 
 /// Whether a lesson's address asks for its playground: `#/lesson/raft?play=1`.
 #[cfg(target_arch = "wasm32")]
-pub(super) fn asks_playground(hash: &str) -> bool {
+pub(in crate::ui) fn asks_playground(hash: &str) -> bool {
     let query = hash.split_once('?').map_or("", |(_, query)| query);
     name(query, "play").is_some_and(|on| on != "0")
 }

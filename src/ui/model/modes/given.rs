@@ -2,7 +2,7 @@
 
 use crate::session::Session;
 use crate::sim::Micros;
-use crate::ui::run::RunCell;
+use crate::ui::model::run::RunCell;
 
 /// The tasks that such a run solves, and how many acts it has.
 #[derive(Clone, Default)]

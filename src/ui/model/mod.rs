@@ -1,0 +1,23 @@
+//! The page's decisions and plain data. Nothing here needs a browser, so it is tested natively.
+
+pub mod act;
+#[cfg(target_arch = "wasm32")]
+pub mod free_play_act;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod key_name;
+#[cfg(any(target_arch = "wasm32", test))]
+pub mod loopback;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod modes;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod renumbering;
+pub mod route;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod run;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod seed_queue;
+pub mod sharer_note;
+#[cfg(target_arch = "wasm32")]
+pub mod stage_tool;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod stories;
