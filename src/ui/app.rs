@@ -1,17 +1,17 @@
 //! The app: which page the address asks for, and the settings that all of it shares.
 
-use super::chunks::{self, Chunk, use_chunks};
-use super::deferred::Deferred;
+use super::browser::chunks::{self, Chunk, use_chunks};
+use super::browser::deferred::Deferred;
+use super::browser::enrolment;
+use super::browser::resume;
+use super::browser::settings::{Prefs, Settings, use_prefs};
+use super::browser::site_url;
 use super::home::HOME_SLOT;
 use super::lesson_page::actions::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays};
 use super::map::page_name;
 use super::model::route::{LessonRoute, Page, Route, only_lang};
-use super::moment;
 use super::pages::PageLoader;
-use super::place;
-use super::seat;
-use super::settings::{Prefs, Settings, use_prefs};
 use super::shell::Shell;
 use super::workshop::WORKSHOP_SLOT;
 use crate::i18n::Lang;
@@ -39,7 +39,7 @@ pub fn App() -> Html {
         settings.wear();
         document().set_title(title);
     });
-    let detour = seat::detour(&route);
+    let detour = enrolment::detour(&route);
     use_effect_with(detour.clone(), |detour| {
         // Refused only while the page is being left anyway.
         let _ = detour.as_ref().map(|to| window().location().replace(to));
@@ -92,7 +92,7 @@ fn OneLesson(props: &OneLessonProps) -> Html {
         .map(Chunk::Lesson)
         .into_iter()
         .collect();
-    let reads_link = route.brings_run() || moment::is_kept();
+    let reads_link = route.brings_run() || resume::is_kept();
     needed.extend(reads_link.then_some(Chunk::Links));
     // Decided once: the reader's first action makes a moment to keep.
     let from_start = use_prefs().settings.from_start;
@@ -119,7 +119,7 @@ fn window() -> web_sys::Window {
 }
 
 fn current_hash() -> AttrValue {
-    place::asked().into()
+    site_url::asked().into()
 }
 
 /// The location that the address requests, updated as it changes.

@@ -1,10 +1,10 @@
 //! The one thin bar over every page.
 
+use super::browser::settings::{Prefs, Settings, Theme};
 use super::dropdown::Dropdown;
 use super::icons::{Sign, icon};
 use super::map::page_links;
 use super::model::route::only_lang;
-use super::settings::{Prefs, Settings, Theme};
 use super::shell::Props;
 use crate::i18n::{Lang, Text};
 use crate::strings::Strings;

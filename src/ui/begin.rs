@@ -4,17 +4,17 @@
 //! separate tasks, so that a visitor who scrolls or taps meanwhile is not kept waiting.
 
 use super::app::App;
-use super::chunks::{self, Chunk, fetch_all};
-use super::deferred::{self, next_task};
+use super::browser::chunks::{self, Chunk, fetch_all};
+use super::browser::deferred::{self, next_task};
+use super::browser::resume;
+use super::browser::settings::Settings;
+use super::browser::site_url;
+use super::browser::texts;
 use super::home::FIRST;
 use super::lesson_page::autoplays;
 pub use super::lesson_page::prepared::living; // Released.
 use super::lesson_page::prepared::prepare;
 use super::model::route::Route;
-use super::moment;
-use super::place;
-use super::settings::Settings;
-use super::texts;
 use crate::session::Session;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -46,7 +46,7 @@ pub fn begin() {
 
 /// Fetches the initial content for the address. Returns the lesson that it shows running live.
 async fn ready() -> Option<&'static str> {
-    match Route::parse(&place::asked()) {
+    match Route::parse(&site_url::asked()) {
         Route::Home => {
             fetch_all(&[Chunk::Home, Chunk::Lesson(FIRST)]).await.ok()?;
             Some(FIRST)
@@ -55,7 +55,7 @@ async fn ready() -> Option<&'static str> {
             let id = chunks::known_id(&route.id)?;
             let mut needed = vec![Chunk::Lesson(id)];
             needed.extend(route.embed.then_some(Chunk::Tools));
-            let reads_link = route.brings_run() || moment::is_kept();
+            let reads_link = route.brings_run() || resume::is_kept();
             needed.extend(reads_link.then_some(Chunk::Links));
             let settings = Settings::load();
             let lives = !reads_link && autoplays(&route, settings.from_start);

@@ -1,8 +1,8 @@
 //! The blank screen of presenter mode. A clicker's button for it sends `.` or B, as slides expect.
 
-use super::keyboard::key_name;
+use super::browser::keyboard::key_name;
+use super::browser::settings::use_prefs;
 use super::model::act::Act;
-use super::settings::use_prefs;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};

@@ -1,7 +1,7 @@
 //! The address of a moment as a QR code, for the phones of an audience.
 
+use super::browser::classroom_url;
 use super::dialog::Dialog;
-use super::room;
 use super::share::Shared;
 use crate::strings::Strings;
 use crate::strings::values;
@@ -21,7 +21,7 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
     let close = on_close.clone();
     let on_key = move |event: KeyboardEvent| {
         if matches!(
-            super::keyboard::key_name(&event).as_str(),
+            super::browser::keyboard::key_name(&event).as_str(),
             "q" | "PageDown" | "PageUp"
         ) {
             event.prevent_default();
@@ -30,8 +30,10 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
     };
     let content = match &shared.address {
         Err(error) => problem(values::link_error(strings, error).into()),
-        Ok(address) if room::is_out_of_reach(address) => room::note(strings, address),
-        Ok(address) => match code(&room::for_others(address)) {
+        Ok(address) if classroom_url::is_out_of_reach(address) => {
+            classroom_url::note(strings, address)
+        }
+        Ok(address) => match code(&classroom_url::for_others(address)) {
             Some(code) => html! { <>{ drawn(&code, more.qr_name) }<p>{ more.qr_note }</p></> },
             None => problem(more.qr_too_long.into()),
         },

@@ -18,6 +18,23 @@ modules! {
     said { model::sharer_note::* }
 }
 
+#[cfg(target_arch = "wasm32")]
+modules! {
+    awake { browser::awake::* }
+    chunks { browser::chunks::*, wiring::home, wiring::lab, wiring::pages, wiring::panels, wiring::tools }
+    deferred { browser::deferred::* }
+    moment { browser::resume::* }
+    place { browser::site_url::* }
+    play { browser::animation::* }
+    settings { browser::settings::* }
+    sheet { browser::sheet::* }
+    store { browser::storage::* }
+    texts { browser::texts::* }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(super) use modules;
+
 /// The former name of [`deferred`](crate::ui::deferred).
 #[cfg(target_arch = "wasm32")]
 pub mod later {

@@ -3,7 +3,7 @@
 
 use crate::i18n::Lang;
 use crate::strings::Strings;
-use crate::ui::clipboard::copy;
+use crate::ui::browser::clipboard::copy;
 use crate::ui::icons::{Sign, icon};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;

@@ -1,11 +1,11 @@
 //! The hand-in dialog, which produces the submission that a teacher grades: one line per task.
 
+use super::browser::settings::use_prefs;
+use super::browser::site_url;
+use super::browser::storage;
 use super::dialog::Dialog;
 use super::model::route::LessonRoute;
-use super::place;
-use super::settings::use_prefs;
 use super::share::CopyField;
-use super::store;
 use crate::homework::seat::signed;
 use crate::homework::{Solved, submission};
 use crate::strings::Strings;
@@ -18,17 +18,17 @@ const ROWS_MAX: usize = 8;
 
 /// The name that submissions carry.
 pub fn name() -> String {
-    store::get(NAME).unwrap_or_default()
+    storage::get(NAME).unwrap_or_default()
 }
 
 /// The name, and in a course with own seeds the ID beside it.
 pub(super) fn signed_name() -> String {
-    super::seat::id().map_or_else(name, |id| signed(&name(), &id))
+    super::browser::enrolment::id().map_or_else(name, |id| signed(&name(), &id))
 }
 
 /// Keeps the name. False when the browser refuses.
 pub fn set_name(name: &str) -> bool {
-    store::set(NAME, name)
+    storage::set(NAME, name)
 }
 
 /// A run that solved a task.
@@ -65,7 +65,7 @@ pub fn run_address(lesson: &str, link: &str) -> String {
         run: Some(link.to_owned()),
         ..LessonRoute::start(lesson)
     };
-    place::site() + &route.hash()
+    site_url::site() + &route.hash()
 }
 
 /// The properties of [`HandIn`].

@@ -1,12 +1,12 @@
 //! The first screen of the home page: a real run of the retry lesson without an idempotency key. The visitor loses
 //! the reply to a payment, and sees the customer charged twice.
 
-use super::deferred::{Deferred, is_beginning};
+use super::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
+use super::browser::deferred::{Deferred, is_beginning};
 use super::icons::{Sign, icon};
 use super::map::{fetch_ahead, number};
 use super::model::route::LessonRoute;
 use super::named::Named;
-use super::play::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use super::stage::pick::toggled;
 use super::stage::{Painter, Pick, Stage};
 use crate::checks::Verdict;

@@ -1,8 +1,8 @@
 //! The home page: a run to break, the lesson map, and a few famous failures. It is a separate chunk so that a visit to
 //! a lesson need not wait for it.
 
-use super::chunks::{self, Chunk, use_chunks};
-use super::deferred::Deferred;
+use super::browser::chunks::{self, Chunk, use_chunks};
+use super::browser::deferred::Deferred;
 use super::hero::Hero;
 use super::map::{FAMOUS_ADDRESS, LessonMap};
 use super::model::route::LessonRoute;
@@ -11,8 +11,8 @@ use super::shell::Shell;
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{HomeStrings, Strings};
-use crate::ui::chunks::Slot;
-use crate::ui::sheet::Sheet;
+use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::sheet::Sheet;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../static/home.css");

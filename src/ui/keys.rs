@@ -1,10 +1,10 @@
 //! The keys of the lesson page: space, page up and down, left, right, `.`, `i`, `p`, `q`, `m` and `u`, those of the tools,
 //! and the letters or numbers of a question's options. (`?` is the shell's.)
 
-use super::focus::BY_POINTER;
-pub use super::focus::{leave_after_pointer, leave_list_after_pointer}; // Released.
-use super::keyboard::is_typing;
-use super::keyboard::key_name;
+use super::browser::focus::BY_POINTER;
+pub use super::browser::focus::{leave_after_pointer, leave_list_after_pointer}; // Released.
+use super::browser::keyboard::is_typing;
+use super::browser::keyboard::key_name;
 use super::model::act::Act;
 use super::model::free_play_act::PlayAct;
 use super::model::stage_tool::StageTool;

@@ -28,6 +28,11 @@ mod shown;
 mod state;
 mod view;
 
+use super::browser::animation::is_medium;
+use super::browser::prose::Prose;
+use super::browser::resume::{self, Keeper};
+use super::browser::settings::Prefs;
+use super::browser::storage;
 use super::keys;
 use super::menus::Tool;
 use super::model::act::{Act, Thing};
@@ -35,22 +40,17 @@ use super::model::free_play_act::PlayAct;
 use super::model::modes::{Mode, Modes};
 use super::model::route::LessonRoute;
 pub use super::model::run::{OpenedRun, RunCell, cell};
-use super::moment::{self, Keeper};
 use super::panels::conditions::ConditionsQuery;
 use super::panels::inspector::Queries;
-use super::panels::prose::Prose;
 use super::panels::story_column::STORY_TAB;
-use super::play::is_medium;
-use super::settings::Prefs;
 use super::share::Shared;
 use super::stage::Painter;
-use super::store;
 use super::timeline::LanesQuery;
 use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::scene::{Chart, Stretch};
 use crate::sim::{Input, NodeId};
-pub use crate::ui::focus::{bring, come_to};
+pub use crate::ui::browser::focus::{bring, come_to};
 use actions::ACTIONS_SLOT;
 use free_play::FreePlay;
 pub use opening::autoplays;
@@ -174,7 +174,7 @@ pub enum Words {
 /// A first look is at the stage: the inspector opens when it is asked for, and then stays so.
 fn inspector_is_kept_open() -> bool {
     // On a phone it covers the stage.
-    store::get(INSIDE).as_deref() == Some("open") && !is_medium("(max-width: 900px)")
+    storage::get(INSIDE).as_deref() == Some("open") && !is_medium("(max-width: 900px)")
 }
 
 /// The lesson page.
@@ -259,7 +259,7 @@ impl Component for LessonPage {
             panes: Panes {
                 inside: has_room && inspector_is_kept_open(),
                 banner: run.is_some() && !modes.shown.own,
-                coach: store::get(COACHED).is_none(),
+                coach: storage::get(COACHED).is_none(),
                 ..Panes::default()
             },
             reading: Reading {
@@ -307,7 +307,7 @@ impl Component for LessonPage {
 
     fn destroy(&mut self, _: &Context<Self>) {
         opening::wear_presenter(false);
-        moment::set_presented(None, false);
+        resume::set_presented(None, false);
     }
 }
 
@@ -381,7 +381,7 @@ impl LessonPage {
         }
         // A shared run that ends at a question opens with it.
         self.story_state.question_seen = !self.modes.shown.own;
-        if moment::was_presented(self.source.entry.as_deref()) {
+        if resume::was_presented(self.source.entry.as_deref()) {
             self.links.presenter.emit(());
         }
         self.refresh();

@@ -2,14 +2,14 @@
 
 mod questions;
 
-use super::chunks::Chunk;
-use super::deferred::Deferred;
+use super::browser::chunks::Chunk;
+use super::browser::deferred::Deferred;
 use super::icons::{Sign, icon};
 use super::progress::{may_go, solved_before};
 
+use super::browser::site_url;
+use super::browser::storage::{self, use_other_tabs};
 use super::model::route::{LessonRoute, Page};
-use super::place;
-use super::store::{self, use_other_tabs};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons::{self, Story};
 use crate::session::{About, Stage};
@@ -48,7 +48,7 @@ pub fn LessonMap(props: &Props) -> Html {
         let section = section.clone();
         let show = move || {
             if let Some(map) = section.cast::<Element>()
-                && place::asked() == MAP_ADDRESS
+                && site_url::asked() == MAP_ADDRESS
             {
                 map.scroll_into_view();
             }
@@ -79,7 +79,7 @@ fn has_solved() -> bool {
 
 /// Whether the reader has opened a teacher's course.
 pub(super) fn has_course() -> bool {
-    store::get(LAST_COURSE).is_some_and(|query| !query.is_empty())
+    storage::get(LAST_COURSE).is_some_and(|query| !query.is_empty())
 }
 
 /// The name of a page beside the lessons.
@@ -216,7 +216,7 @@ fn prerequisites(about: &About, lang: Lang) -> Option<String> {
 
 /// The stage of a lesson as the build draws it, small and without words.
 fn picture(about: &About) -> Html {
-    match place::root() {
+    match site_url::root() {
         Some(root) => html! {
             <img class="map__picture" src={format!("{root}pictures/{}.svg", about.id)} alt="" loading="lazy"
                 width="320" height="160" />

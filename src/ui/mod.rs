@@ -13,8 +13,6 @@ pub use compat::*;
 #[cfg(target_arch = "wasm32")]
 pub mod app;
 #[cfg(target_arch = "wasm32")]
-pub mod awake;
-#[cfg(target_arch = "wasm32")]
 pub mod bar;
 #[cfg(target_arch = "wasm32")]
 pub mod begin;
@@ -23,25 +21,17 @@ mod blank;
 #[cfg(target_arch = "wasm32")]
 pub mod branches;
 #[cfg(target_arch = "wasm32")]
-pub mod chunks;
+mod browser;
 #[cfg(target_arch = "wasm32")]
 mod class;
-#[cfg(target_arch = "wasm32")]
-mod clipboard;
 #[cfg(target_arch = "wasm32")]
 pub mod code;
 #[cfg(target_arch = "wasm32")]
 mod copy_button;
 #[cfg(target_arch = "wasm32")]
-pub mod deferred;
-#[cfg(target_arch = "wasm32")]
 pub mod dialog;
 #[cfg(target_arch = "wasm32")]
-mod download;
-#[cfg(target_arch = "wasm32")]
 pub mod dropdown;
-#[cfg(target_arch = "wasm32")]
-mod focus;
 #[cfg(target_arch = "wasm32")]
 pub mod hand_in;
 #[cfg(target_arch = "wasm32")]
@@ -52,8 +42,6 @@ pub mod hero;
 pub mod home;
 #[cfg(target_arch = "wasm32")]
 pub mod icons;
-#[cfg(target_arch = "wasm32")]
-mod keyboard;
 #[cfg(target_arch = "wasm32")]
 pub mod keys;
 #[cfg(target_arch = "wasm32")]
@@ -67,8 +55,6 @@ pub mod map;
 #[cfg(target_arch = "wasm32")]
 pub mod menus;
 mod model;
-#[cfg(target_arch = "wasm32")]
-pub mod moment;
 #[cfg(target_arch = "wasm32")]
 pub mod named;
 #[cfg(target_arch = "wasm32")]
@@ -84,39 +70,19 @@ mod param_field;
 #[cfg(target_arch = "wasm32")]
 pub mod picture;
 #[cfg(target_arch = "wasm32")]
-pub mod place;
-#[cfg(target_arch = "wasm32")]
-pub mod play;
-#[cfg(target_arch = "wasm32")]
 mod progress;
-#[cfg(target_arch = "wasm32")]
-mod python;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
 #[cfg(target_arch = "wasm32")]
-mod room;
-#[cfg(target_arch = "wasm32")]
 pub mod roving;
-#[cfg(target_arch = "wasm32")]
-mod seat;
-#[cfg(target_arch = "wasm32")]
-pub mod settings;
 #[cfg(target_arch = "wasm32")]
 pub mod share;
 #[cfg(target_arch = "wasm32")]
-pub mod sheet;
-#[cfg(target_arch = "wasm32")]
 pub mod shell;
-#[cfg(target_arch = "wasm32")]
-mod size;
 #[cfg(target_arch = "wasm32")]
 pub mod stage;
 #[cfg(target_arch = "wasm32")]
-pub mod store;
-#[cfg(target_arch = "wasm32")]
 pub mod stored;
-#[cfg(target_arch = "wasm32")]
-pub mod texts;
 #[cfg(target_arch = "wasm32")]
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]

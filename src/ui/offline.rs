@@ -1,9 +1,9 @@
 //! Caching the whole site for offline use. The service worker (`static/offline.js`) does the work and reports its
 //! progress.
 
-use super::chunks::saves_data;
-use super::place;
-use super::settings::use_prefs;
+use super::browser::chunks::saves_data;
+use super::browser::settings::use_prefs;
+use super::browser::site_url;
 use crate::i18n::fill;
 use crate::strings::StorageStrings;
 use js_sys::{Array, Reflect};
@@ -103,7 +103,7 @@ async fn begin(is_wanted: bool, kept: UseStateSetter<Kept>) -> Option<Talk> {
     there.is_object().then_some(())?;
     let workers = navigator.service_worker();
     // The page starts no service worker for a reader who saves data.
-    let registration = match place::root().filter(|_| is_wanted && saves_data()) {
+    let registration = match site_url::root().filter(|_| is_wanted && saves_data()) {
         Some(root) => workers.register(&(root + "offline.js")),
         None => workers.get_registration(),
     };

@@ -7,8 +7,8 @@ use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::Session;
 use crate::strings::{DiagramStrings, Strings};
-pub use crate::ui::download::save; // Released.
-use crate::ui::download::{self, download};
+pub use crate::ui::browser::download::save; // Released.
+use crate::ui::browser::download::{self, download};
 use crate::ui::stage::px;
 use html_escape::encode_double_quoted_attribute as escaped;
 use js_sys::encode_uri_component;

@@ -1,7 +1,7 @@
 //! The tasks that were solved in this browser: keeping them, and showing that they are.
 
+use super::browser::{enrolment, site_url, storage};
 use super::icons::{Sign, icon};
-use super::{place, seat, store};
 use crate::homework::{Solved, known, read_kept, write_kept};
 use crate::i18n::Lang;
 use crate::session::TaskView;
@@ -11,20 +11,20 @@ use yew::prelude::*;
 
 /// Where a lesson's solved tasks are stored.
 pub fn key(lesson: &str) -> String {
-    format!("solved.{lesson}{}", seat::scope())
+    format!("solved.{lesson}{}", enrolment::scope())
 }
 
 /// The tasks of a lesson that were ever solved in this browser.
 pub fn solved_before(lesson: &str) -> Vec<Solved> {
-    read_kept(&store::get(&key(lesson)).unwrap_or_default())
+    read_kept(&storage::get(&key(lesson)).unwrap_or_default())
 }
 
 /// Saves a lesson's solved tasks. Returns false if the browser refuses.
 pub fn keep(lesson: &str, solved: &[Solved]) -> bool {
     if !solved.is_empty() {
-        store::ask_to_persist();
+        storage::ask_to_persist();
     }
-    store::set(&key(lesson), &write_kept(solved))
+    storage::set(&key(lesson), &write_kept(solved))
 }
 
 /// Keeps which tasks this run solves, and its link with them, together with those that were solved
@@ -35,7 +35,7 @@ pub fn keep_solved(
     link: &Callback<(), Option<String>>,
 ) -> (Vec<&'static str>, bool) {
     let key = key(lesson);
-    let mut kept = store::get(&key).unwrap_or_default();
+    let mut kept = storage::get(&key).unwrap_or_default();
     let (mut new, before) = (Vec::new(), kept.len());
     for task in tasks.iter().filter(|task| task.solved.is_some()) {
         let run = known(&kept, task.id);
@@ -57,14 +57,14 @@ pub fn keep_solved(
         };
     }
     if !new.is_empty() {
-        store::ask_to_persist();
+        storage::ask_to_persist();
     }
-    (new, kept.len() == before || store::set(&key, &kept))
+    (new, kept.len() == before || storage::set(&key, &kept))
 }
 
 /// Says that the browser may delete solved tasks, and how to keep them.
 pub fn may_go(lang: Lang) -> Html {
-    let is_here = place::packed_course().is_none();
+    let is_here = site_url::packed_course().is_none();
     html! { if is_here { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
 }
 

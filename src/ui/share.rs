@@ -1,13 +1,13 @@
 //! The share dialog: the link to this run, and data for comparing another run with it.
 
-use super::clipboard;
-pub use super::clipboard::copy; // Released.
+use super::browser::classroom_url;
+use super::browser::clipboard;
+pub use super::browser::clipboard::copy; // Released.
+use super::browser::download::save;
+use super::browser::settings::use_prefs;
 use super::dialog::Dialog;
-use super::download::save;
 use super::icons::{Sign, icon};
 use super::model::sharer_note::{CHARS_MAX, clean, encoded};
-use super::room;
-use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::session::LinkError;
 use crate::session::export::Format;
@@ -134,8 +134,12 @@ fn Addresses(props: &AddressProps) -> Html {
         }
     };
     let with_said = |address: &AttrValue| match said.is_empty() {
-        true => room::for_others(address),
-        false => format!("{}&say={}", room::for_others(address), encoded(&said)),
+        true => classroom_url::for_others(address),
+        false => format!(
+            "{}&say={}",
+            classroom_url::for_others(address),
+            encoded(&said)
+        ),
     };
     let frame = format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{FRAME_HEIGHT}\"></iframe>",
@@ -152,7 +156,7 @@ fn Addresses(props: &AddressProps) -> Html {
                 <small class="field__help">{ more.share_say_note }</small>
             </label>
             <CopyField label={more.share_link} text={with_said(&props.address)} />
-            { room::note(strings, &props.address) }
+            { classroom_url::note(strings, &props.address) }
             <CopyField label={more.share_embed} text={frame} />
         </>
     }

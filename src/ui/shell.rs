@@ -1,13 +1,13 @@
 //! The shell around every page: the skip link, the bar, the content and help.
 
 use super::bar::bar;
-use super::chunks::{Chunk, over, use_chunks};
-use super::deferred::Deferred;
-use super::focus::come_to;
-use super::keyboard;
-pub use super::keyboard::is_typing; // Released.
-use super::settings::{Prefs, use_prefs};
-use crate::ui::chunks::Slot;
+use super::browser::chunks::{Chunk, over, use_chunks};
+use super::browser::deferred::Deferred;
+use super::browser::focus::come_to;
+use super::browser::keyboard;
+pub use super::browser::keyboard::is_typing; // Released.
+use super::browser::settings::{Prefs, use_prefs};
+use crate::ui::browser::chunks::Slot;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};

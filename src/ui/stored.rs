@@ -2,16 +2,16 @@
 //!
 //! A link can ask for seconds of work, so its run is replayed in slices, and the reader can stop.
 
-use super::deferred::{Slice, next_task};
+use super::browser::deferred::{Slice, next_task};
+use super::browser::resume;
+use super::browser::settings::use_prefs;
+use super::browser::texts;
 use super::lesson_page::LessonPage;
 use super::model::route::LessonRoute;
 use super::model::run::{OpenedRun, cell};
-use super::moment;
-use super::settings::use_prefs;
 use super::shell::Shell;
-use super::texts;
 use crate::sim::Micros;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ enum Progress {
 pub fn RunPage(props: &Props) -> Html {
     let strings = use_prefs().strings();
     let route = props.route.clone();
-    let progress = use_state(|| match route.brings_run() || moment::is_kept() {
+    let progress = use_state(|| match route.brings_run() || resume::is_kept() {
         true => Progress::Waiting,
         false => Progress::Ready(None),
     });
@@ -120,8 +120,8 @@ async fn prepare(route: LessonRoute, page: Weak<UseStateSetter<Progress>>) {
             Err(_) => return report(Progress::Missing),
         },
         None => {
-            let entry = moment::entry().filter(|_| !route.embed);
-            let kept = entry.and_then(|entry| moment::kept(&entry));
+            let entry = resume::entry().filter(|_| !route.embed);
+            let kept = entry.and_then(|entry| resume::kept(&entry));
             kept.map(|kept| kept.link).or(route.run)
         }
     };

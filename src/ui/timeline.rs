@@ -5,16 +5,16 @@ mod lanes;
 pub use lanes::LanesQuery;
 
 use super::branches::BranchName;
+use super::browser::settings::use_prefs;
 use super::icons::{Sign, icon};
 use super::model::act::Act;
-use super::settings::use_prefs;
 use crate::i18n::fill;
 use crate::scene::Stretch;
 use crate::session::{BranchInfo, MarkKind, Status, TimelineMark};
 use crate::sim::{Micros, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::mark_kind;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use kit::board::{Flag, within};
 use lanes::LanesView;
 use std::cell::RefCell;

@@ -1,7 +1,8 @@
 //! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
 //! that no layer imports a later one.
 
-use super::chunks::{CLASS_CHUNK, Chunk, WORKSHOP_CHUNK};
+use super::browser::chunks::{CLASS_CHUNK, Chunk, WORKSHOP_CHUNK};
+use super::browser::sheet::wear;
 use super::class::{self, CLASS, ClassParts};
 use super::home::{self, HOME, Home};
 use super::lab::{self, LabParts, PARTS, worker};
@@ -10,7 +11,6 @@ use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
 use super::pages::{self, PAGES, Pages};
 use super::panels::{Panels, story, story_column};
-use super::sheet::wear;
 use super::stage::gestures;
 use super::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use super::{shell, timeline};

@@ -90,7 +90,7 @@ impl Site {
         self.files.get(path)
     }
 
-    /// Tells each page the origin at which other machines reach it, for the links that it makes: see `src/ui/room.rs`.
+    /// Tells each page the origin at which other machines reach it, for the links that it makes: see `src/ui/browser/classroom_url.rs`.
     pub fn name_room(&mut self, origin: &str) {
         let named = format!("<html data-room=\"{origin}\" ");
         for (path, file) in &mut self.files {

@@ -5,8 +5,8 @@ use crate::homework::intake::{
     Columns, FILE_BYTES_MAX, TaskName, UNPACKED_BYTES_MAX, is_systems_own,
 };
 use crate::i18n::Lang;
-use crate::ui::download::download;
-use crate::ui::{chunks, texts};
+use crate::ui::browser::download::download;
+use crate::ui::browser::{chunks, texts};
 use js_sys::{Array, Reflect, Uint8Array};
 use std::ops::Range;
 use wasm_bindgen_futures::JsFuture;

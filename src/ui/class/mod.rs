@@ -13,7 +13,7 @@ mod work;
 
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::Lang;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use crate::ui::lab::worker::{Post, Working};
 use yew::prelude::*;
 

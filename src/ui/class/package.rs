@@ -5,7 +5,7 @@ use crate::homework::scorm::{LAUNCH, Package};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
 use crate::strings::Strings;
-use crate::ui::{chunks, place, room};
+use crate::ui::browser::{chunks, classroom_url, site_url};
 use html_escape::encode_double_quoted_attribute as escaped;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
@@ -56,7 +56,7 @@ pub fn SavePackage(props: &Props) -> Html {
                     "课件包不含 Python 编程作业，这些作业请用链接布置。",
                 ) }</p>
             }
-            if room::is_out_of_reach(&place::site()) {
+            if classroom_url::is_out_of_reach(&site_url::site()) {
                 <p class="quiet" data-role="package-reach">{ lang.pick(
                     "A package runs without this server. But the links that students share from it name this address, which other machines cannot open.",
                     "课件包的运行不需要这个服务器。但学生从中分享的链接会指向这个地址，其他设备打不开。",
@@ -68,7 +68,7 @@ pub fn SavePackage(props: &Props) -> Html {
 }
 
 async fn fetched(file: &str) -> Option<Vec<u8>> {
-    let answer = web_sys::window()?.fetch_with_str(&(place::root()? + file));
+    let answer = web_sys::window()?.fetch_with_str(&(site_url::root()? + file));
     let answer: web_sys::Response = JsFuture::from(answer).await.ok()?.dyn_into().ok()?;
     let buffer = JsFuture::from(answer.ok().then(|| answer.array_buffer())?.ok()?);
     Some(Uint8Array::new(&buffer.await.ok()?).to_vec())
@@ -76,7 +76,7 @@ async fn fetched(file: &str) -> Option<Vec<u8>> {
 
 /// The package, or why there is none.
 async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
-    if place::root().is_none() {
+    if site_url::root().is_none() {
         return Err(say!(
             lang,
             "A package is made of the built site. Run `cargo xtask build`, and open that.",
@@ -156,7 +156,10 @@ fn is_needed(file: &str, syllabus: &Syllabus) -> bool {
 
 /// The site's page, told which course it holds and where links lead: the LMS's own addresses open for nobody else.
 fn marked(page: &str, syllabus: &Syllabus) -> String {
-    let (course, site) = (syllabus.query(), room::for_others(&place::site()));
+    let (course, site) = (
+        syllabus.query(),
+        classroom_url::for_others(&site_url::site()),
+    );
     let (course, site) = (escaped(&course), escaped(&site));
     page.replacen(
         "<html ",

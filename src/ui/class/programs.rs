@@ -47,7 +47,8 @@ impl Programs {
             return Ok(checked);
         }
         if !std::mem::replace(&mut self.is_fetched, true) {
-            self.python = crate::ui::python::start(crate::ui::python::PAGE_INSTANCES).await;
+            self.python =
+                crate::ui::browser::python::start(crate::ui::browser::python::PAGE_INSTANCES).await;
         }
         let Some(python) = &self.python else {
             let why = self.lang.pick(

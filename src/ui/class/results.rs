@@ -13,7 +13,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::homework::{COLUMNS, csv};
 use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
 use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

@@ -8,13 +8,13 @@ use crate::i18n::{Lang, fill};
 use crate::lessons::{Entry, SEED, proof_with, task_of};
 use crate::session::{BUILT_RUNS, Built, HuntEnd, HuntFind, HuntProgress, Rule, built_task, rules};
 use crate::strings::{LabStrings, MoreStrings, Strings};
-use crate::ui::chunks;
-use crate::ui::focus::come_to;
+use crate::ui::browser::chunks;
+use crate::ui::browser::enrolment;
+use crate::ui::browser::focus::come_to;
+use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::model::route::LessonRoute;
-use crate::ui::panels::prose::{Prose, prose_text};
 use crate::ui::progress::{keep_solved, light, solved_before};
-use crate::ui::seat;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -450,7 +450,7 @@ fn begin(controller: &Rc<RefCell<Controller>>, props: &Props) {
 
 /// Solves the task in a run that shows progress, and keeps that run. False when the task was solved before.
 fn prove(entry: &'static Entry, built: Built) -> bool {
-    let Some((task, link)) = proof_with(entry, built, seat::seed) else {
+    let Some((task, link)) = proof_with(entry, built, enrolment::seed) else {
         return false;
     };
     let link = Callback::from(move |()| Some(link.clone()));

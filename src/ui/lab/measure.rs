@@ -2,9 +2,9 @@
 
 use super::kept::PerLesson;
 use crate::i18n::Lang;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::texts;
 use crate::ui::panels::measure::{Bench, Experiments, MeasurePanel};
-use crate::ui::texts;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -13,11 +13,11 @@ mod worker_pool;
 
 pub use room::Lab;
 
-use super::chunks::{self, Chunk};
-use super::panels::prose::Prose;
-use super::sheet::DEFERRED_STYLE;
+use super::browser::chunks::{self, Chunk};
+use super::browser::prose::Prose;
+use super::browser::sheet::DEFERRED_STYLE;
 use crate::i18n::Lang;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, Properties};
 

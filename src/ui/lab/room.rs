@@ -4,7 +4,7 @@ use super::build::Build;
 use super::measure::Measure;
 use super::search::Search;
 use super::{Panel, Props};
-use crate::ui::chunks::use_chunks;
+use crate::ui::browser::chunks::use_chunks;
 use yew::prelude::*;
 
 /// The panel that is asked for.

@@ -2,7 +2,7 @@
 
 use super::background::{DONE, FAILED, Said};
 use crate::session::{Cleared, Scouted};
-use crate::ui::place;
+use crate::ui::browser::site_url;
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
@@ -129,7 +129,7 @@ fn worker() -> Option<Worker> {
         Some((folder, file)) => (format!("{folder}/"), file),
         None => (String::new(), &*href),
     };
-    let folder = place::root().unwrap_or(folder);
+    let folder = site_url::root().unwrap_or(folder);
     let stem = file.strip_suffix(".js")?;
     let options = web_sys::WorkerOptions::new();
     options.set_type(web_sys::WorkerType::Module);

@@ -12,7 +12,7 @@ use crate::session::words::link_value;
 use crate::session::{
     Cleared, ExploreAsk, ExploreFind, HuntAsk, HuntProgress, Hunter, Unjudged, lesson_of,
 };
-use crate::ui::chunks::{self, Chunk, Slot};
+use crate::ui::browser::chunks::{self, Chunk, Slot};
 use js_sys::{Date, Function, Reflect, Uint8Array, global};
 use std::pin::Pin;
 use wasm_bindgen::closure::Closure;

@@ -9,12 +9,12 @@ use crate::scene::groups_without;
 use crate::session::Params;
 use crate::sim::{Input, NodeId, RecordId};
 use crate::strings::values::input_error;
-use crate::ui::chunks::Chunk;
+use crate::ui::browser::animation::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::storage;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::modes::{Event, STORY_TAB, TASKS_TAB};
 use crate::ui::notices::Tone;
-use crate::ui::play::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
-use crate::ui::store;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -188,10 +188,10 @@ impl LessonPage {
         (self.free.guess, self.free.skip_to, self.free.has_hint) = (None, None, false);
         self.free.clock.caught();
         // What had the focus may be gone with the fault that it stood for, or with the story's buttons.
-        if crate::ui::focus::has_focus(
+        if crate::ui::browser::focus::has_focus(
             ".message :focus-visible, .remedy:focus-visible, [data-role=repair]:focus-visible",
         ) || was_free != self.is_free()
-            && crate::ui::focus::has_focus(".aside :focus, .lesson__controls :focus")
+            && crate::ui::browser::focus::has_focus(".aside :focus, .lesson__controls :focus")
         {
             self.attention.focus = Some(".tool[aria-pressed=true], .story__onward");
         }
@@ -209,7 +209,7 @@ impl LessonPage {
     pub(super) fn end_coaching(&mut self) {
         if core::mem::take(&mut self.panes.coach) {
             // Where nothing is kept, the hint comes again on the next visit.
-            let _ = store::set(COACHED, "1");
+            let _ = storage::set(COACHED, "1");
         }
     }
 

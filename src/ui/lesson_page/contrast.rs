@@ -4,7 +4,7 @@ use super::LessonPage;
 use crate::i18n::Text;
 use crate::session::{Session, Without};
 use crate::sim::Micros;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
 use crate::ui::model::modes::Event;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use super::playback::Motion;
 use super::{Ask, LessonPage, Mode};
 use crate::session::{Drive, Driven};
 use crate::sim::Micros;
-use crate::ui::chunks::Chunk;
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Event, PLAY_TAB, STORY_TAB};
 use crate::ui::model::run::RunCell;

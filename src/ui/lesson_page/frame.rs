@@ -4,12 +4,12 @@
 use super::LessonPage;
 use super::presenter::STYLE;
 use crate::sim::digest_hex;
+use crate::ui::browser::sheet::Sheet;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::notices::notices;
 use crate::ui::panels::story::Way;
-use crate::ui::sheet::Sheet;
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::JsValue;

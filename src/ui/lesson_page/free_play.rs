@@ -9,15 +9,15 @@ use crate::scene::Vital;
 use crate::session::{Advance, PredictionView, Session, short};
 use crate::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId};
 use crate::strings::PlayStrings;
-use crate::ui::chunks::Chunk;
-use crate::ui::deferred::Slice;
+use crate::ui::browser::animation::advance;
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::deferred::Slice;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::modes::{Authorship, Event, PLAY_TAB, STORY_TAB};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::{DELAY, StageTool};
 use crate::ui::model::stage_tool::{offers_lies, toggled_lie};
-use crate::ui::play::advance;
 use crate::ui::stage::pick::toggled;
 use gloo_timers::callback::Timeout;
 use kit::board::{Flag, FlagKind, Marks, Remedy, Staging};
@@ -306,7 +306,7 @@ impl LessonPage {
         self.free.guess.take_if(|(question, copy)| {
             question.answer.is_none()
                 && last.is_some_and(|told| told.at > copy.status().now)
-                && !crate::ui::focus::has_focus(".guess[open]")
+                && !crate::ui::browser::focus::has_focus(".guess[open]")
         });
     }
 

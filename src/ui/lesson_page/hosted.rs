@@ -5,7 +5,7 @@ use crate::checks::Verdict;
 use crate::i18n::Text;
 use crate::session::PropertyView;
 use crate::sim::{MessageId, Micros, RecordId, digest_hex};
-use crate::ui::chunks::Chunk;
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::live::Live;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::modes::{Authorship, PLAY_TAB};

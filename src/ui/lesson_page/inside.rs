@@ -5,7 +5,7 @@ use super::{LessonPage, Mode};
 use crate::i18n::Lang;
 use crate::session::Status;
 use crate::sim::Micros;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use crate::ui::model::act::{EventQuery, Window};
 use crate::ui::model::modes::Event;
 use crate::ui::model::route::Route;

@@ -2,12 +2,12 @@
 
 use super::LessonPage;
 use crate::strings::PlayStrings;
-use crate::ui::focus::leave_after_pointer;
+use crate::ui::browser::animation::is_medium;
+use crate::ui::browser::focus::leave_after_pointer;
+use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::run::OpenedRun;
 use crate::ui::panels::logs::LogsPanel;
-use crate::ui::play::is_medium;
-use crate::ui::sheet::Sheet;
 use kit::session::LogReader;
 use yew::prelude::*;
 

@@ -8,18 +8,18 @@ use crate::i18n::Lang;
 use crate::lessons::{Opening, living_run, stories};
 use crate::scene::{Chart, Stretch};
 use crate::session::{LinkError, ParamError, Params, Session, TaskView, asked_rule};
-use crate::ui::chunks;
-use crate::ui::focus::{come_to, focus_on};
+use crate::ui::browser::chunks;
+use crate::ui::browser::enrolment;
+use crate::ui::browser::focus::{come_to, focus_on};
+use crate::ui::browser::resume;
+use crate::ui::browser::settings::{Prefs, Settings};
+use crate::ui::browser::site_url;
+use crate::ui::browser::texts;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Arrival, Event, Modes};
 use crate::ui::model::route::{LessonRoute, asked_story, asks_playground};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::run::cell;
-use crate::ui::moment;
-use crate::ui::place;
-use crate::ui::seat;
-use crate::ui::settings::{Prefs, Settings};
-use crate::ui::texts;
 use crate::ui::timeline::LanesQuery;
 use kit::session::Playable;
 use std::rc::Rc;
@@ -47,7 +47,7 @@ pub fn prefs(ctx: &Context<LessonPage>) -> (Prefs, Option<ContextHandle<Prefs>>)
 pub fn entry(props: &Props) -> Option<String> {
     match props.route.embed || props.opened.is_some() {
         true => None,
-        false => moment::entry(),
+        false => resume::entry(),
     }
 }
 
@@ -64,13 +64,13 @@ pub fn autoplays(route: &LessonRoute, from_start: bool) -> bool {
     let is_asked_for = route.brings_run()
         || route.embed
         || route.task.is_some()
-        || asks_playground(&place::asked());
-    !(from_start || is_asked_for) && story(route).is_none() && seat::own().is_none()
+        || asks_playground(&site_url::asked());
+    !(from_start || is_asked_for) && story(route).is_none() && enrolment::own().is_none()
 }
 
 /// The page's initial run: an autoplaying lesson, unless the reader left a run here or asked for another.
 pub fn begin(props: &Props, entry: Option<&str>, from_start: bool) -> Opened {
-    let is_new = props.opened.is_none() && entry.and_then(moment::kept).is_none();
+    let is_new = props.opened.is_none() && entry.and_then(resume::kept).is_none();
     let lives = is_new && autoplays(&props.route, from_start);
     match (
         lives.then(|| living(&props.route.id, false)).flatten(),
@@ -89,9 +89,9 @@ pub fn open_asked(props: &Props, entry: Option<&str>) -> Opened {
     };
     let arrival = Arrival {
         route: &props.route,
-        asks_playground: asks_playground(&place::asked()),
-        saved_owner: kept.map(|kept| (kept.own, entry.and_then(moment::played_from))),
-        seed: seat::seed(FIRST_SEED),
+        asks_playground: asks_playground(&site_url::asked()),
+        saved_owner: kept.map(|kept| (kept.own, entry.and_then(resume::played_from))),
+        seed: enrolment::seed(FIRST_SEED),
     };
     let modes = run.map(|run| Modes::arrive(chunks::opening(&props.route.id), run, &arrival));
     (modes.unwrap_or_default(), failed)
@@ -99,7 +99,7 @@ pub fn open_asked(props: &Props, entry: Option<&str>) -> Opened {
 
 /// The place of the story that the address asks for, or else of the course's first; `None` for the lesson's own first.
 fn story(route: &LessonRoute) -> Option<usize> {
-    let (hash, course) = (place::asked(), course(route));
+    let (hash, course) = (site_url::asked(), course(route));
     let names = || stories(&route.id).iter().map(|story| story.name);
     let asked = names().position(|name| Some(name) == asked_story(&hash));
     let taken = || names().position(|name| course.as_ref().is_none_or(|it| it.has_story(name)));
@@ -117,9 +117,9 @@ fn living(lesson: &str, again: bool) -> Option<RunCell> {
 }
 
 /// The run as it stood when this entry of the browser's history was left, if it was, and whose it was.
-fn reopen(props: &Props, entry: Option<&str>) -> Option<(RunCell, moment::Kept)> {
+fn reopen(props: &Props, entry: Option<&str>) -> Option<(RunCell, resume::Kept)> {
     let opening = chunks::opening(&props.route.id)?;
-    let kept = moment::kept(entry?)?;
+    let kept = resume::kept(entry?)?;
     let run = run_of(props, opening, &kept.link).ok()?;
     run.borrow_mut().set_violation_stops(true);
     Some((run, kept))
@@ -150,7 +150,7 @@ fn open(props: &Props) -> (Option<RunCell>, Option<LinkError>) {
             let track = story(&props.route).and_then(|place| (entry.tracks)().get(place));
             let first = match track {
                 Some(track) => (defaults.with_each(entry.params, track.params)).unwrap_or(defaults),
-                None if props.route.embed && !asks_playground(&place::asked()) => defaults,
+                None if props.route.embed && !asks_playground(&site_url::asked()) => defaults,
                 None => entry.first_params(),
             };
             anew(entry, first, props.route.task.as_deref())
@@ -175,7 +175,7 @@ fn anew(
     first: Params,
     task: Option<&str>,
 ) -> Result<Box<dyn Session>, ParamError> {
-    let run = (entry.open)(first, seat::seed(FIRST_SEED))?;
+    let run = (entry.open)(first, enrolment::seed(FIRST_SEED))?;
     let tasks = run.tasks();
     let mut asked = tasks.iter();
     // To set up a task that asks for a rule would give the rule away.
@@ -315,7 +315,7 @@ pub fn lanes(run: RunCell, lang: Lang) -> LanesQuery {
 
 /// A random seed; in a course that gives each student their own, one of those.
 pub fn any_seed() -> u64 {
-    seat::seed((js_sys::Math::random() * 1e9) as u64)
+    enrolment::seed((js_sys::Math::random() * 1e9) as u64)
 }
 
 /// Marks the document as being presented, for the style sheets.

@@ -5,7 +5,9 @@ use crate::session::export::export;
 use crate::session::{Session, repairs};
 use crate::sim::Input;
 use crate::strings::Strings;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::settings::Prefs;
+use crate::ui::browser::sheet::DEFERRED_STYLE;
 use crate::ui::code::code_dialog;
 use crate::ui::hand_in::{HandIn, kept_runs};
 use crate::ui::help::help_dialog;
@@ -15,9 +17,7 @@ use crate::ui::menus::{
 use crate::ui::picture::pictures;
 use crate::ui::progress::solved_before;
 use crate::ui::quiz::Quiz;
-use crate::ui::settings::Prefs;
 use crate::ui::share::share_dialog;
-use crate::ui::sheet::DEFERRED_STYLE;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use super::opening::wear_presenter;
 use super::playback::Motion;
 use super::{INSIDE, LessonPage, Open, inspector_is_kept_open};
-use crate::ui::focus::leave_focus;
-use crate::ui::{moment, store};
+use crate::ui::browser::focus::leave_focus;
+use crate::ui::browser::{resume, storage};
 use std::rc::Rc;
 
 impl LessonPage {
@@ -41,14 +41,14 @@ impl LessonPage {
         self.panes.story = false;
         self.panes.inside = !on && inspector_is_kept_open();
         wear_presenter(on);
-        moment::set_presented(self.source.entry.as_deref(), on);
+        resume::set_presented(self.source.entry.as_deref(), on);
     }
 
     /// Opens or closes the inspector. The choice is not saved in presenter mode.
     pub(super) fn look_inside(&mut self, on: bool) {
         self.panes.inside = on;
         if !self.panes.presenter {
-            store::set(INSIDE, if on { "open" } else { "closed" });
+            storage::set(INSIDE, if on { "open" } else { "closed" });
         }
         if !on {
             self.panes.measured = 0;

@@ -6,9 +6,9 @@ use crate::session::Advance;
 use crate::sim::Micros;
 use crate::ui::model::run::RunCell;
 
-use crate::ui::deferred::is_beginning;
+use crate::ui::browser::deferred::is_beginning;
 
-use crate::ui::play::{Frames, Pace, advance, reduced_motion};
+use crate::ui::browser::animation::{Frames, Pace, advance, reduced_motion};
 use yew::prelude::*;
 
 /// While a run plays, panels are brought up to date this often, in milliseconds; the stage always.

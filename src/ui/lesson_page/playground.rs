@@ -71,7 +71,7 @@ impl LessonPage {
             self.play_or_rest();
         }
         // On a phone the button gives way to the next.
-        if crate::ui::focus::has_focus("[data-role=suggestion]:focus") {
+        if crate::ui::browser::focus::has_focus("[data-role=suggestion]:focus") {
             self.attention.focus = Some(NEXT);
         }
         self.refresh();

@@ -4,8 +4,8 @@ use crate::i18n::Lang;
 use crate::lessons::{Opening, living_run};
 use crate::session::Session;
 use crate::sim::Micros;
-use crate::ui::chunks;
-use crate::ui::deferred::next_task;
+use crate::ui::browser::chunks;
+use crate::ui::browser::deferred::next_task;
 use std::cell::RefCell;
 
 thread_local! {

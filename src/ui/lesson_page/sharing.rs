@@ -3,12 +3,12 @@
 use super::{LessonPage, Open};
 use crate::session::{Advance, LinkError};
 use crate::sim::Micros;
+use crate::ui::browser::animation::advance;
+use crate::ui::browser::site_url;
 use crate::ui::model::act::Act;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::model::sharer_note::decoded;
-use crate::ui::place;
-use crate::ui::play::advance;
 use crate::ui::share::Shared;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ impl LessonPage {
                 .map(str::to_owned),
             ..LessonRoute::start(lesson)
         };
-        let base = place::of_lesson(lesson, self.lang());
+        let base = site_url::of_lesson(lesson, self.lang());
         format!("{base}{}", route.hash()).into()
     }
 

@@ -6,7 +6,7 @@ use super::panel::Panel;
 use super::words;
 use crate::i18n::Text;
 use crate::sim::{Input, Latency, LinkChange, LinkTo, Micros};
-use crate::ui::settings::use_prefs;
+use crate::ui::browser::settings::use_prefs;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! A panel next to the stage for choosing among its items. Unlike a dialog, it covers none of them, and they remain
 //! usable while it is open.
 
-use crate::ui::focus::focus;
+use crate::ui::browser::focus::focus;
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::settings::use_prefs;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};

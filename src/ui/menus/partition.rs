@@ -5,7 +5,7 @@ use super::words;
 use crate::i18n::{Lang, fill};
 use crate::sim::{Input, NodeId};
 use crate::strings::Strings;
-use crate::ui::settings::use_prefs;
+use crate::ui::browser::settings::use_prefs;
 use std::rc::Rc;
 use yew::prelude::*;
 

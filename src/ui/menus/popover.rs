@@ -6,7 +6,7 @@ use super::words;
 use crate::i18n::Lang;
 use crate::scene::decimal;
 use crate::sim::Input;
-use crate::ui::focus::focus;
+use crate::ui::browser::focus::focus;
 use crate::ui::stage::{Pick, element_of};
 use gloo_events::EventListener;
 use std::rc::Rc;

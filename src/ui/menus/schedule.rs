@@ -7,7 +7,7 @@ use crate::i18n::{Lang, fill};
 use crate::session::Role;
 use crate::sim::{Input, Micros, NodeFault, NodeId, Schedule, Target};
 use crate::strings::Strings;
-use crate::ui::settings::use_prefs;
+use crate::ui::browser::settings::use_prefs;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -4,9 +4,9 @@ use super::words;
 use crate::i18n::fill;
 use crate::session::Role;
 use crate::sim::{Input, NodeFault, NodeId, Target};
-use crate::ui::focus::leave_after_pointer;
+use crate::ui::browser::focus::leave_after_pointer;
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::roving::use_roving;
-use crate::ui::settings::use_prefs;
 use yew::prelude::*;
 
 /// The panels that the toolbar can open.

@@ -2,9 +2,9 @@
 
 use crate::i18n::Lang;
 use crate::strings::Strings;
-use crate::ui::chunks;
-use crate::ui::panels::prose::Prose;
-use crate::ui::texts;
+use crate::ui::browser::chunks;
+use crate::ui::browser::prose::Prose;
+use crate::ui::browser::texts;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

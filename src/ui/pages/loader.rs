@@ -2,7 +2,7 @@
 
 use crate::homework::query::{decoded, value};
 use crate::i18n::Lang;
-use crate::ui::chunks::{self, Chunk, use_chunks};
+use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::model::route::Page;
 use yew::prelude::*;
 

@@ -17,12 +17,12 @@ pub use loader::{PageLoader, Props};
 
 use crate::i18n::Lang;
 use crate::strings::Strings;
-use crate::ui::chunks;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks;
+use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
+use crate::ui::browser::site_url;
 use crate::ui::map::page_name;
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::place;
-use crate::ui::sheet::{DEFERRED_STYLE, Sheet};
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/pages.css");
@@ -121,5 +121,5 @@ fn nothing_here(lang: Lang) -> Html {
 
 /// The whole address of a lesson's page, as it can be copied or printed.
 fn address(route: &LessonRoute) -> String {
-    place::site() + &route.hash()
+    site_url::site() + &route.hash()
 }

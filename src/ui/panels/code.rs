@@ -3,8 +3,8 @@
 use crate::i18n::fill;
 use crate::session::HandlerView;
 use crate::strings::Strings;
-use crate::ui::settings::use_prefs;
-use crate::ui::texts;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::texts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};

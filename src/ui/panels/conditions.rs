@@ -2,9 +2,9 @@
 
 use crate::session::TaskCondition;
 use crate::strings::PlayStrings;
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::settings::use_prefs;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 

@@ -9,10 +9,10 @@ use crate::session::{Cut, Sort};
 use crate::sim::NodeId;
 use crate::strings::values::event_kind;
 use crate::strings::{DiagramStrings, MoreStrings, Strings};
+use crate::ui::browser::texts;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::named::legend;
 use crate::ui::picture::{self, Picture};
-use crate::ui::texts;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

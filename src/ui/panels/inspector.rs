@@ -13,8 +13,8 @@ use crate::session::{
     SpaceTime,
 };
 use crate::sim::{Micros, NodeId};
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::{Act, EventQuery, Window};
-use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use crate::i18n::{Lang, fill};
 use crate::strings::PlayStrings;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::size::use_size;
 use crate::ui::model::run::OpenedRun;
-use crate::ui::settings::use_prefs;
-use crate::ui::size::use_size;
 use kit::board::Staging;
 use kit::scene::{LogCell, LogRow, Subject, Vital};
 use kit::session::{LogReader, LogTable, LogWords};

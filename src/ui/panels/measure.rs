@@ -4,17 +4,17 @@
 //! page stays at hand while they do.
 
 use super::plot::{figure, key, numbers};
-use super::prose::{Prose, prose_text};
 use crate::i18n::{Lang, fill};
 use crate::lessons::Entry;
 use crate::session::Params;
 use crate::session::experiment::Experiment;
 use crate::session::measurement::Measurement;
 use crate::strings::{LabStrings, Strings};
-use crate::ui::chunks;
+use crate::ui::browser::animation::Frames;
+use crate::ui::browser::chunks;
+use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::lab::background::{Background, Said, Task, Trials};
 use crate::ui::param_field::{Field, field};
-use crate::ui::play::Frames;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

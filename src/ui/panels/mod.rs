@@ -21,7 +21,6 @@ pub mod measure;
 pub mod more;
 pub mod plot;
 pub mod predict;
-pub mod prose;
 mod question;
 mod room;
 mod seen;
@@ -40,7 +39,7 @@ pub mod why;
 mod wide;
 mod zoom;
 
-use super::sheet::DEFERRED_STYLE;
+use super::browser::sheet::DEFERRED_STYLE;
 use yew::{Html, html};
 
 /// The exports of the panels chunk: the inspector, and every story tab except the first.
@@ -62,3 +61,7 @@ pub static PANELS: Panels = Panels {
     chart: |props| html! { <chart::ChartView ..props /> },
     story: story_tabs::story_tab,
 };
+
+super::compat::modules! {
+    prose { browser::prose::* }
+}

@@ -1,9 +1,9 @@
 //! Material that supplements the story: explanations, common mistakes, notes for teachers and sources.
 
-use super::prose::{Prose, prose_text};
 use super::question::question;
 use crate::homework::course::Part;
 use crate::strings::Strings;
+use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::map::{page_link, page_links};
 use crate::ui::model::route::{LessonRoute, Page};
 use yew::prelude::*;

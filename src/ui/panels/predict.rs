@@ -1,10 +1,10 @@
 //! A question at a moment of the run. Its options come from the world, and its answer from running
 //! that world ahead.
 
-use super::prose::{Prose, halves, prose_text};
 use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
 use crate::strings::Strings;
+use crate::ui::browser::prose::{Prose, halves, prose_text};
 use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
 use yew::prelude::*;

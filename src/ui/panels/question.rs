@@ -1,6 +1,6 @@
 //! Questions that bring their answers: for a class to vote on, or for the reader to explain something first.
 
-use super::prose::{halves, prose_text};
+use crate::ui::browser::prose::{halves, prose_text};
 use yew::prelude::*;
 
 /// A question, with its answer folded below unless `open`. In its HTML a rule parts the two.

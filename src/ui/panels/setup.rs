@@ -5,12 +5,12 @@ use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
 use crate::session::{EDITION, Param, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use crate::ui::model::stories::{STORY, running_demonstration};
 use crate::ui::param_field;
 pub use crate::ui::param_field::{Field, field}; // Released.
-use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use super::logs::StateLogs;
 use crate::session::NodeView;
 use crate::sim::NodeId;
 use crate::strings::{DiagramStrings, Strings};
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::icons::{Sign, icon};
-use crate::ui::settings::use_prefs;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,18 +1,18 @@
 //! The story: short steps, each bound to an event of the run. *Continue* brings the next one about.
 
 use super::predict::prediction_card;
-use super::prose::{Prose, prose_text, reading_ms};
 use super::question::question;
 use super::story_column::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons;
 use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};
 use crate::strings::Strings;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::prose::{Prose, prose_text, reading_ms};
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
 use crate::ui::model::route::LessonRoute;
-use crate::ui::settings::use_prefs;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::js_sys::Date;
@@ -293,7 +293,7 @@ pub fn sentences(html: &'static str, told: Option<usize>) -> Html {
         "sentences",
         told.map(|told| format!("sentences--{told}"))
     );
-    html! { <div {class}>{ super::prose::fragment(html.into()) }</div> }
+    html! { <div {class}>{ crate::ui::browser::prose::fragment(html.into()) }</div> }
 }
 
 fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
@@ -406,7 +406,7 @@ fn next_lesson(lang: Lang, lesson: &str) -> Html {
     let mut abouts = lessons::abouts()
         .iter()
         .skip_while(|about| about.id != lesson);
-    let (address, words) = match (abouts.nth(1), crate::ui::seat::course()) {
+    let (address, words) = match (abouts.nth(1), crate::ui::browser::enrolment::course()) {
         (_, Some(course)) => (format!("#/course?{course}"), strings.course.to_owned()),
         (Some(next), None) => {
             let words = fill(strings.actions().end_lesson, &[next.title.get(lang)]);

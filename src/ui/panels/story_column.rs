@@ -1,7 +1,6 @@
 //! The card column: the story, free play, the tasks, the experiments and the reading. Its tabs stand in the bar.
 
 use super::conditions::ConditionsQuery;
-use super::prose::Prose;
 use super::setup::Specs;
 use super::story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
 use super::tabs::{Tab, Tabs};
@@ -11,14 +10,15 @@ use crate::homework::course::Part;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, PredictionView, StoryView, TaskView};
 use crate::strings::Strings;
-use crate::ui::chunks::Slot;
-use crate::ui::chunks::{self, Chunk, use_chunks};
+use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::chunks::{self, Chunk, use_chunks};
+use crate::ui::browser::prose::Prose;
+use crate::ui::browser::settings::{Prefs, use_prefs};
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 pub use crate::ui::model::modes::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, READING_TAB};
 use crate::ui::progress::keep_solved;
-use crate::ui::settings::{Prefs, use_prefs};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

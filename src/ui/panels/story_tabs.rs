@@ -8,9 +8,9 @@ use super::tracks::track_tasks;
 use super::variants::{self, variants_panel};
 use crate::i18n::fill;
 use crate::session::asked_rule;
+use crate::ui::browser::settings::Prefs;
 use crate::ui::lab::{Lab, Panel};
 use crate::ui::model::act::Act;
-use crate::ui::settings::Prefs;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.

@@ -1,6 +1,6 @@
 //! Tabs as the ARIA practices describe them: one stop of the Tab key, arrows go from tab to tab.
 
-use crate::ui::chunks::Chunk;
+use crate::ui::browser::chunks::Chunk;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

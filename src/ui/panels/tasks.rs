@@ -1,24 +1,24 @@
 //! The tasks, which the run itself checks.
 
 use super::conditions::Conditions;
-use super::prose::prose_text;
 use super::story_column::Props;
 use super::tracks::recommended;
 use crate::homework::known;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, TaskView, asked_rule};
 use crate::strings::{PlayStrings, Strings};
-use crate::ui::chunks;
-use crate::ui::focus::come_to;
+use crate::ui::browser::chunks;
+use crate::ui::browser::enrolment;
+use crate::ui::browser::focus::come_to;
+use crate::ui::browser::prose::prose_text;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::storage::{self, use_other_tabs};
 use crate::ui::map::page_link;
 use crate::ui::model::act::Act;
 use crate::ui::model::route::Page;
 use crate::ui::model::stories;
 use crate::ui::progress;
 pub use crate::ui::progress::{keep, keep_solved, light, solved_before}; // Released.
-use crate::ui::seat;
-use crate::ui::settings::use_prefs;
-use crate::ui::store::{self, use_other_tabs};
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -73,7 +73,7 @@ fn use_coming_to(props: &Props) {
 
 /// Whether the run solves tasks for the reader: it is theirs, and has their seed if the course asks for that.
 pub(super) fn counts(props: &Props) -> bool {
-    props.own && seat::seed(props.seed) == props.seed
+    props.own && enrolment::seed(props.seed) == props.seed
 }
 
 /// Every task and its status, except rule-building tasks, which have their own tab. The task that the reader set up,
@@ -85,7 +85,7 @@ pub fn TasksPanel(props: &Props) -> Html {
     use_other_tabs();
     let draw = use_force_update();
     use_coming_to(props);
-    let before = store::get(&progress::key(props.lesson)).unwrap_or_default();
+    let before = storage::get(&progress::key(props.lesson)).unwrap_or_default();
     // Watching a solution solves nothing.
     let solves = |task: &TaskView| counts(props) && task.solved.is_some();
     let is_solved = |task: &TaskView| solves(task) || known(&before, task.id).is_some();
@@ -109,7 +109,7 @@ pub fn TasksPanel(props: &Props) -> Html {
         <div class="tasks">
             <p class="quiet">{ count }</p>
             if recommended.is_some() && !tasks.is_empty() { <p class="notice" data-role="taskless">{ TASKLESS.get(lang) }</p> }
-            if seat::seed(props.seed) != props.seed {
+            if enrolment::seed(props.seed) != props.seed {
                 <p class="notice" data-role="foreign-seed">
                     { FOREIGN_SEED.get(lang) }{ " " }
                     <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.actions().new_seed }</button>
@@ -207,7 +207,7 @@ fn standing(strings: &Strings, props: &Props, task: &TaskView) -> Html {
         return Html::default();
     }
     let restart = task_params(task, props).map(|params| {
-        let (lesson, task, seed, asked) = (props.lesson, task.id, seat::seed(props.seed), props.task.clone());
+        let (lesson, task, seed, asked) = (props.lesson, task.id, enrolment::seed(props.seed), props.task.clone());
         let on_click = props.on.reform(move |_: MouseEvent| {
             let (params, asked) = (params.clone(), asked.clone());
             SET_UP.set(Some(SetUp { lesson, task, asked }));

@@ -6,7 +6,7 @@ use crate::i18n::Lang;
 use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
 use crate::ui::map;
 pub use crate::ui::map::FURTHER; // Released.
 use crate::ui::model::act::Act;

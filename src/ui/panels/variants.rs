@@ -1,12 +1,12 @@
 //! The broken variants: named mistakes, switched by one control.
 
-use super::prose::{Prose, prose_text};
 use super::setup::Specs;
 use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::map::page_link;
 use crate::ui::model::act::Act;
 use crate::ui::model::route::Page;

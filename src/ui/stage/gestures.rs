@@ -4,7 +4,7 @@
 use super::{Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::{Point, SceneLink, Way, crossed};
 use crate::sim::NodeId;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use crate::ui::model::stage_tool::StageTool;
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence, segment};
 use wasm_bindgen::JsCast;

@@ -1,7 +1,7 @@
 //! Reaching the things on the stage, by pointer and by keyboard.
 
 use super::pick::{self, Pick};
-use crate::ui::focus::focus;
+use crate::ui::browser::focus::focus;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 

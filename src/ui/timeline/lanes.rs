@@ -2,8 +2,8 @@
 
 use crate::scene::{Point, Stretch};
 use crate::sim::{Micros, NodeId};
-use crate::ui::settings::use_prefs;
-use crate::ui::size::use_size;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::size::use_size;
 use kit::board::{Flag, Lanes, Strip};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -9,13 +9,14 @@ use crate::i18n::{Lang, Text, say};
 use crate::session::script::INPUTS_MAX;
 use crate::session::{EventKind, EventRow, Session};
 use crate::sim::Micros;
-use crate::ui::chunks::Chunk;
-use crate::ui::deferred::{Slice, next_task};
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::deferred::{Slice, next_task};
+use crate::ui::browser::prose::Prose;
+use crate::ui::browser::{python, storage, texts};
 use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::{OpenedRun, cell};
-use crate::ui::panels::prose::Prose;
-use crate::ui::{picture, python, store, texts};
+use crate::ui::picture;
 use ::python::Python;
 use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions};
@@ -167,7 +168,7 @@ impl Component for Controller {
             is_handing_in: false,
             failure: None,
             costs: Rc::default(),
-            is_plain: store::get(PLAIN).as_deref() == Some("true"),
+            is_plain: storage::get(PLAIN).as_deref() == Some("true"),
             verdict: NodeRef::default(),
             is_pass_lost: false,
         }
@@ -197,7 +198,7 @@ impl Component for Controller {
             Msg::Save => self.save(ctx.props().assignment),
             Msg::TogglePlain => {
                 self.is_plain = !self.is_plain;
-                store::set(PLAIN, if self.is_plain { "true" } else { "false" });
+                storage::set(PLAIN, if self.is_plain { "true" } else { "false" });
             }
             Msg::Run => self.run(ctx, Opening::Plays),
             Msg::Check => self.check(),

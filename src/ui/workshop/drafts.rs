@@ -1,6 +1,6 @@
 //! A student's programs in the browser's storage. A draft that is replaced, other than by typing, is kept as an earlier one.
 
-use crate::ui::store;
+use crate::ui::browser::storage;
 use workshop::Assignment;
 
 /// So many earlier drafts of each assignment are kept.
@@ -14,13 +14,13 @@ fn key(kind: &str, assignment: &str) -> String {
 
 /// The link of the last program that passed.
 pub fn passed(assignment: &str) -> Option<String> {
-    store::get(&key("passed", assignment)).filter(|link| !link.is_empty())
+    storage::get(&key("passed", assignment)).filter(|link| !link.is_empty())
 }
 
 /// Keeps the link of a program in which the check found no failure, to be handed in. False if it has none, or the
 /// browser refuses.
 pub fn keep_passed(assignment: &str, link: Option<&str>) -> bool {
-    link.is_some_and(|link| store::set(&key("passed", assignment), link))
+    link.is_some_and(|link| storage::set(&key("passed", assignment), link))
 }
 
 /// The draft of one assignment.
@@ -33,7 +33,7 @@ pub struct Draft {
 
 impl Draft {
     pub fn load(assignment: &'static Assignment) -> Self {
-        let stored = store::get(&key("draft", assignment.id));
+        let stored = storage::get(&key("draft", assignment.id));
         let source = stored.unwrap_or_else(|| assignment.starter.to_owned());
         Self {
             assignment,
@@ -44,13 +44,13 @@ impl Draft {
 
     pub fn edit(&mut self, source: String) {
         let key = key("draft", self.assignment.id);
-        match store::get(&key) {
+        match storage::get(&key) {
             // Another tab has written it.
             Some(other) if other != self.source => self.is_kept = self.set_aside(&other),
             Some(_) => self.is_kept = true,
-            None => store::ask_to_persist(),
+            None => storage::ask_to_persist(),
         }
-        self.is_kept &= store::set(&key, &source);
+        self.is_kept &= storage::set(&key, &source);
         self.source = source;
     }
 
@@ -66,7 +66,7 @@ impl Draft {
 
     /// The latest first.
     pub fn earlier(&self) -> Vec<String> {
-        let all = store::get(&key("earlier", self.assignment.id)).unwrap_or_default();
+        let all = storage::get(&key("earlier", self.assignment.id)).unwrap_or_default();
         all.split(BETWEEN)
             .filter(|it| !it.is_empty())
             .map(str::to_owned)
@@ -81,6 +81,6 @@ impl Draft {
         all.retain(|earlier| earlier != source);
         all.insert(0, source.replace(BETWEEN, ""));
         all.truncate(EARLIER_MAX);
-        store::set(&key("earlier", self.assignment.id), &all.join(BETWEEN))
+        storage::set(&key("earlier", self.assignment.id), &all.join(BETWEEN))
     }
 }

@@ -3,7 +3,7 @@
 use super::api::API;
 use super::debugger::Attention;
 use crate::i18n::Lang;
-use crate::ui::python::{call, fetched};
+use crate::ui::browser::python::{call, fetched};
 use js_sys::{Array, Function};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;

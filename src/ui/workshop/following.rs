@@ -4,7 +4,7 @@ use super::controller::{Controller, Msg};
 use super::debugger::{Attention, Desk, View, Visit, last_change};
 use super::editor::Pointer;
 use crate::i18n::Lang;
-use crate::ui::deferred::{Slice, next_task};
+use crate::ui::browser::deferred::{Slice, next_task};
 use crate::ui::lesson_page::hosted::Moment;
 use crate::ui::model::act::Act;
 use crate::ui::model::renumbering::Renumbering;

@@ -13,16 +13,16 @@ mod view;
 mod work;
 mod worker_pool;
 
+use super::browser::settings::use_prefs;
+use super::browser::sheet::Sheet;
 use super::lab::worker::{Post, Working};
 use super::model::route::LessonRoute;
-use super::settings::use_prefs;
-use super::sheet::Sheet;
 use super::shell::Shell;
 use crate::i18n::{Lang, Text};
 use crate::session::LinkError;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
-use crate::ui::chunks::Slot;
+use crate::ui::browser::chunks::Slot;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use workshop::{Assignment, CodeLink};
@@ -99,7 +99,7 @@ fn name_page(assignment: Option<&Assignment>, lang: Lang) {
     });
     let title = format!("{own}{} · {}", TITLE.get(lang), Strings::of(lang).site_name);
     spawn_local(async move {
-        super::deferred::next_task().await;
+        super::browser::deferred::next_task().await;
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&title);
         }

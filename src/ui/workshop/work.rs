@@ -1,7 +1,7 @@
 //! A thread's share of a check.
 
+use crate::ui::browser::python;
 use crate::ui::lab::worker::Post;
-use crate::ui::python;
 use ::python::Python;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;

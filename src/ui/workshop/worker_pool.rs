@@ -1,9 +1,9 @@
 //! The threads that check a program. They stay between checks, with their interpreters started.
 
 use super::work::{Done, Job, Order, instances};
+use crate::ui::browser::python::THREADS_INSTANCES;
 use crate::ui::lab::thread::{OF_WORKSHOP, Thread, Word};
 use crate::ui::model::seed_queue::{Outcome, SeedQueue};
-use crate::ui::python::THREADS_INSTANCES;
 use std::rc::Rc;
 use workshop::{Assignment, RUNS_DEFAULT, Report};
 use yew::Callback;

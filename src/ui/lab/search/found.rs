@@ -7,12 +7,12 @@ use crate::i18n::{Lang, fill};
 use crate::session::{HuntEnd, HuntFind, HuntReport, HuntStop, Origin, PropertyView};
 use crate::sim::Micros;
 use crate::strings::LabStrings;
+use crate::ui::browser::classroom_url;
 use crate::ui::copy_button::CopyButton;
 use crate::ui::hand_in::run_address;
 use crate::ui::icons::Sign;
 use crate::ui::lab::background::{End, Explored, Way};
 use crate::ui::model::route::LessonRoute;
-use crate::ui::room;
 use yew::prelude::*;
 
 /// The result, when there is one.
@@ -169,7 +169,7 @@ impl View<'_> {
                     <button type="button" class="btn btn--primary" onclick={play}
                         data-role="search-play">{ words.search_play }</button>
                 }
-                <CopyButton label={words.search_copy} text={room::for_others(&run_address(self.lesson, link))}
+                <CopyButton label={words.search_copy} text={classroom_url::for_others(&run_address(self.lesson, link))}
                     lang={self.lang} />
             </p>
         }

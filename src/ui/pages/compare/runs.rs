@@ -5,7 +5,7 @@ use crate::i18n::{Lang, fill};
 use crate::lessons::{self, COMPARISONS, Compared, Comparison};
 use crate::session::words::link_words;
 use crate::strings::LabStrings;
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
 use yew::prelude::*;
 
 /// The maximum number of reader-supplied runs shown side by side.

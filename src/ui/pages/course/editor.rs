@@ -7,17 +7,17 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
 use crate::strings::{LabStrings, Strings};
-use crate::ui::chunks::{self, use_chunks};
+use crate::ui::browser::chunks::{self, use_chunks};
+use crate::ui::browser::classroom_url;
+use crate::ui::browser::focus::come_to;
+use crate::ui::browser::site_url;
 use crate::ui::class::CLASS_SLOT;
 use crate::ui::copy_button::CopyButton;
-use crate::ui::focus::come_to;
 use crate::ui::map::page_link;
 use crate::ui::model::route::{Page, Route};
 use crate::ui::offline::KeepOffline;
 use crate::ui::pages::homework::assignments;
 use crate::ui::pages::lesson_prose::{every_lesson, use_words};
-use crate::ui::place;
-use crate::ui::room;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -277,8 +277,8 @@ fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> 
 fn result(lang: Lang, syllabus: &Syllabus) -> Html {
     let lab = LabStrings::of(lang);
     let hash = format!("#/{}?{}", Page::Course.name(), syllabus.query());
-    let site = place::site();
-    let address = room::for_others(&site) + &hash;
+    let site = site_url::site();
+    let address = classroom_url::for_others(&site) + &hash;
     html! {
         <section class="beside__result" aria-labelledby="teach-result">
             <h3 id="teach-result">{ lab.teach_result }</h3>
@@ -287,7 +287,7 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
             } else {
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}
                     value={address.clone()} data-role="course-link" />
-                { room::note(Strings::of(lang), &site) }
+                { classroom_url::note(Strings::of(lang), &site) }
                 <div class="beside__row">
                     <CopyButton label={lab.teach_copy} text={address} {lang} />
                     <a class="btn" href={hash}>{ lab.teach_open }</a>

@@ -13,15 +13,15 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
 use crate::strings::{LabStrings, Strings};
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::storage::use_other_tabs;
+use crate::ui::browser::{enrolment, site_url};
 use crate::ui::hand_in::{HandIn, Run};
 use crate::ui::map::FURTHER;
 use crate::ui::map::{minutes, page_link};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::model::stories::is_offered;
 use crate::ui::progress::solved_before;
-use crate::ui::store::use_other_tabs;
-use crate::ui::{place, seat};
 use student_id::Identity;
 use yew::prelude::*;
 
@@ -141,12 +141,12 @@ fn home(
             }
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
-            if syllabus.key.is_none() || seat::id().is_some() {
+            if syllabus.key.is_none() || enrolment::id().is_some() {
                 if !course.lessons.is_empty() { <ol class="beside__list">{ for entries }</ol> }
                 { assignments::in_course(syllabus, on_hand_in, lang) }
                 <p class="beside__row">
                     { page_link(strings, Page::Tasks, &format!("?{query}")) }
-                    if place::packed_course().is_none() {
+                    if site_url::packed_course().is_none() {
                         <a class="btn btn--quiet" href={format!("#/teach?{query}")}>{ lab.course_change }</a>
                     }
                 </p>

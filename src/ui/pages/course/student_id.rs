@@ -2,7 +2,7 @@
 
 use crate::i18n::Lang;
 use crate::strings::LabStrings;
-use crate::ui::{place, seat};
+use crate::ui::browser::{enrolment, site_url};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -18,13 +18,13 @@ pub struct Props {
 pub fn Identity(props: &Props) -> Html {
     let (lang, field) = (props.lang, use_node_ref());
     let label = lang.pick("Your student ID", "你的学号");
-    if let Some(id) = seat::id() {
-        let change = props.on_id.reform(|_: MouseEvent| seat::set_id(""));
+    if let Some(id) = enrolment::id() {
+        let change = props.on_id.reform(|_: MouseEvent| enrolment::set_id(""));
         return html! {
             <p class="beside__row" data-role="id-given">
                 <span>{ label }{ LabStrings::of(lang).colon }<strong>{ id }</strong></span>
                 // An LMS gives the ID itself.
-                if place::packed_course().is_none() {
+                if site_url::packed_course().is_none() {
                     <button type="button" class="btn btn--quiet" onclick={change}>{ lang.pick("Change", "更改") }</button>
                 }
             </p>
@@ -35,7 +35,7 @@ pub fn Identity(props: &Props) -> Html {
         props.on_id.reform(move |event: SubmitEvent| {
             event.prevent_default();
             let typed = field.cast::<HtmlInputElement>().map(|it| it.value());
-            seat::set_id(&typed.unwrap_or_default());
+            enrolment::set_id(&typed.unwrap_or_default());
         })
     };
     html! {

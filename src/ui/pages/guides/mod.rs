@@ -8,10 +8,10 @@ use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::About;
 use crate::strings::{LabStrings, Strings};
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::panels::more::quizzes;
-use crate::ui::panels::prose::{Prose, prose_text};
 use yew::prelude::*;
 
 /// The properties of [`Guide`].

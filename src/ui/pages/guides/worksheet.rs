@@ -3,12 +3,12 @@
 use super::print;
 use crate::i18n::{Lang, Text};
 use crate::strings::{LabStrings, Strings};
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::classroom_url;
+use crate::ui::browser::prose::{halves, prose_text};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::pages::address;
 use crate::ui::pages::lesson_prose::use_words;
-use crate::ui::panels::prose::{halves, prose_text};
-use crate::ui::room;
 use yew::prelude::*;
 
 /// What follows the lesson in its address: `#/guide/raft/sheet`.
@@ -50,8 +50,8 @@ pub fn Worksheet(props: &Props) -> Html {
                     disabled={!prose.is_whole()}>{ strings.more().print }</button>
             </p>
             { words.notice() }
-            <p><a href={room::for_others(&address)}>{ lab.guide_lesson }</a></p>
-            <div class="beside__screen">{ room::note(strings, &address) }</div>
+            <p><a href={classroom_url::for_others(&address)}>{ lab.guide_lesson }</a></p>
+            <div class="beside__screen">{ classroom_url::note(strings, &address) }</div>
             { part("prompt.", lang.pick("Explain", "解释")) }
             { part("quiz.", lang.pick("Choose", "选择")) }
             { part("task.", lang.pick("Solve", "解题")) }

@@ -6,10 +6,10 @@ use crate::homework::Solved;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::strings::{LabStrings, MoreStrings, Strings};
+use crate::ui::browser::prose::Prose;
+use crate::ui::browser::storage;
 use crate::ui::hand_in::Run;
-use crate::ui::panels::prose::Prose;
 use crate::ui::progress::light;
-use crate::ui::store;
 use workshop::{ID, LISTED, Listed};
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ const PASSED: &str = "workshop.passed.";
 /// The assignments that were passed, each with its program's link.
 pub fn passed() -> Vec<Solved> {
     let solved = |listed: &Listed| {
-        let link = store::get(&format!("{PASSED}{}", listed.id))?;
+        let link = storage::get(&format!("{PASSED}{}", listed.id))?;
         (!link.is_empty()).then(|| Solved {
             id: listed.id.to_owned(),
             link: Some(link),
@@ -31,7 +31,7 @@ pub fn passed() -> Vec<Solved> {
 /// Keeps the link of a passed assignment. False if the browser refuses.
 pub fn keep(solved: &Solved) -> bool {
     let link = solved.link.as_deref().unwrap_or_default();
-    store::set(&format!("{PASSED}{}", solved.id), link)
+    storage::set(&format!("{PASSED}{}", solved.id), link)
 }
 
 /// Forgets which were passed. Drafts stay.

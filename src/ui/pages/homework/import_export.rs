@@ -138,7 +138,7 @@ fn taken_words(taken: Taken, lang: Lang) -> String {
         (taken.left_out, lab.left_out),
         (
             taken.unsolved,
-            if crate::ui::seat::own().is_some() {
+            if crate::ui::browser::enrolment::own().is_some() {
                 NOT_OWN.get(lang)
             } else {
                 lab.unsolved

@@ -14,13 +14,13 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Entry;
 use crate::strings::{LabStrings, MoreStrings, Strings};
-use crate::ui::chunks;
+use crate::ui::browser::chunks;
+use crate::ui::browser::site_url;
+use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::hand_in::{HandIn, Run, kept_runs, name_field, signed_name};
 use crate::ui::map::{has_course, page_link};
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::place;
 use crate::ui::progress::may_go;
-use crate::ui::store::use_other_tabs;
 use import_export::Transfer;
 use task_row::{Of, task_row};
 use yew::prelude::*;
@@ -73,7 +73,7 @@ pub fn Tasks(props: &Props) -> Html {
     };
     let runs = runs(&shown, course.as_ref(), &homework);
     // In an LMS the homework is kept there.
-    let is_here = place::packed_course().is_none();
+    let is_here = site_url::packed_course().is_none();
     html! {
         <>
             <h1>{ strings.homework }</h1>

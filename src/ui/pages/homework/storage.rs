@@ -6,12 +6,12 @@ use crate::homework::seat::unsigned;
 use crate::homework::{Solved, merge};
 use crate::lessons::Entry;
 use crate::session::LinkError;
-use crate::ui::chunks::{self, Chunk};
-use crate::ui::deferred::{Slice, next_task};
+use crate::ui::browser::chunks::{self, Chunk};
+use crate::ui::browser::deferred::{Slice, next_task};
+use crate::ui::browser::{enrolment, storage};
 use crate::ui::hand_in::{name, set_name};
 use crate::ui::map::LAST_COURSE;
 use crate::ui::progress::{keep, solved_before};
-use crate::ui::{seat, store};
 
 /// The result of importing a file.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -94,7 +94,7 @@ pub async fn take(file: &Homework) -> Taken {
         taken.added += added;
     }
     if name().is_empty() {
-        set_name(match seat::own() {
+        set_name(match enrolment::own() {
             Some(_) => unsigned(&file.name).0,
             None => &file.name,
         });
@@ -121,10 +121,10 @@ fn take_programs(theirs: &[Solved], taken: &mut Taken) {
 /// version of the engine; a course with own seeds takes neither.
 async fn solves(entry: &Entry, solved: &Solved) -> bool {
     let Some(link) = &solved.link else {
-        return seat::own().is_none();
+        return enrolment::own().is_none();
     };
     match (entry.load_link)(link) {
-        Ok(run) if seat::seed(run.seed()) != run.seed() => false,
+        Ok(run) if enrolment::seed(run.seed()) != run.seed() => false,
         Ok(mut run) => {
             let mut slice = Slice::begin();
             while run.replay().is_some()
@@ -140,18 +140,18 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
             let mut tasks = tasks.iter().filter(|task| task.id == solved.id);
             tasks.any(|task| task.solved.is_some())
         }
-        Err(error) => matches!(error, LinkError::OtherVersion(_)) && seat::own().is_none(),
+        Err(error) => matches!(error, LinkError::OtherVersion(_)) && enrolment::own().is_none(),
     }
 }
 
 /// The query of the course that was opened last; empty if there is none.
 pub fn course() -> String {
-    store::get(LAST_COURSE).unwrap_or_default()
+    storage::get(LAST_COURSE).unwrap_or_default()
 }
 
 /// Keeps the course that was opened last.
 pub fn set_course(query: &str) {
-    store::set(LAST_COURSE, query);
+    storage::set(LAST_COURSE, query);
 }
 
 /// Takes everything away.
@@ -160,7 +160,7 @@ pub fn forget() {
         keep(id, &[]);
     }
     for start in ["solved.", "id."] {
-        store::remove_all(start);
+        storage::remove_all(start);
     }
     assignments::forget();
     set_name("");

@@ -1,6 +1,6 @@
 //! The browser as a host of the interpreter: `static/workshop/start.js`, from this side.
 
-use super::place;
+use super::site_url;
 use js_sys::{Array, Function, Promise, Reflect, global};
 use python::{EXPORTS, Halt, Machine, Python, Runtime};
 use wasm_bindgen::prelude::*;
@@ -21,9 +21,9 @@ extern "C" {
 }
 
 /// The instances of the interpreter that the page keeps: enough for the largest assignment.
-pub(super) const PAGE_INSTANCES: u16 = 27;
+pub(in crate::ui) const PAGE_INSTANCES: u16 = 27;
 /// What that leaves to the page's threads of the 124 WebAssembly memories that Chromium allows, with a margin.
-pub(super) const THREADS_INSTANCES: u16 = 84;
+pub(in crate::ui) const THREADS_INSTANCES: u16 = 84;
 
 struct Hosted(Instance);
 
@@ -46,13 +46,13 @@ impl Machine for Hosted {
 }
 
 /// Calls a method of an object. `None` if it throws.
-pub(super) fn call(object: &JsValue, method: &str, args: &[JsValue]) -> Option<JsValue> {
+pub(in crate::ui) fn call(object: &JsValue, method: &str, args: &[JsValue]) -> Option<JsValue> {
     let method: Function = Reflect::get(object, &method.into()).ok()?.dyn_into().ok()?;
     method.apply(object, &args.iter().collect::<Array>()).ok()
 }
 
 /// The address of one of the workshop's files.
-pub(super) fn file(name: &str) -> String {
+pub(in crate::ui) fn file(name: &str) -> String {
     // A thread's script lies at the top of the site, as does a page that has no root.
     let here = || {
         let location = Reflect::get(&global(), &"location".into()).ok()?;
@@ -62,12 +62,12 @@ pub(super) fn file(name: &str) -> String {
     };
     format!(
         "{}workshop/{name}",
-        place::root().or_else(here).unwrap_or_default()
+        site_url::root().or_else(here).unwrap_or_default()
     )
 }
 
 /// What a function of `start.js` fetches.
-pub(super) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function> {
+pub(in crate::ui) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function> {
     let module = JsFuture::from(import_module(&file("start.js")))
         .await
         .ok()?;
@@ -76,7 +76,7 @@ pub(super) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function
 }
 
 /// Fetches the interpreter and starts it, in the page or in a thread. Machines beyond `instances_max` are slower.
-pub(super) async fn start(instances_max: u16) -> Option<Python> {
+pub(in crate::ui) async fn start(instances_max: u16) -> Option<Python> {
     let names = EXPORTS.map(|(name, ..)| name).join(" ");
     let make = fetched("python", &[names.into(), instances_max.into()]).await?;
     Python::start(&Runtime::new(move || {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 fn storage() -> Option<web_sys::Storage> {
     let window = web_sys::window()?;
-    if super::place::packed_course().is_none() {
+    if super::site_url::packed_course().is_none() {
         return window.local_storage().ok().flatten();
     }
     // In an LMS the page around this one keeps everything there: see static/scorm/launch.js.
@@ -58,7 +58,7 @@ pub fn set(key: &str, value: &str) -> bool {
 }
 
 /// Removes every value whose key begins so. What an LMS keeps stays.
-pub(super) fn remove_all(start: &str) {
+pub(in crate::ui) fn remove_all(start: &str) {
     let Some(storage) = storage() else { return };
     let (start, count) = (full_key(start), storage.length().unwrap_or(0));
     let keys: Vec<String> = (0..count).filter_map(|at| storage.key(at).ok()?).collect();
@@ -69,7 +69,7 @@ pub(super) fn remove_all(start: &str) {
 }
 
 /// Asks the browser not to delete the storage by itself, where that shows no prompt. It may refuse.
-pub(super) fn ask_to_persist() {
+pub(in crate::ui) fn ask_to_persist() {
     let ask = || {
         let navigator = web_sys::window()?.navigator();
         // Chromium and WebKit, which both have this name, decide silently. Firefox would ask the reader.

@@ -7,13 +7,13 @@ use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
 /// Tells the size of an element before it is first painted and whenever it changes, for as long as this is kept.
-pub(super) struct Watch {
+pub(in crate::ui) struct Watch {
     observer: ResizeObserver,
     _tell: Closure<dyn FnMut()>,
 }
 
 impl Watch {
-    pub(super) fn new(element: Element, on_size: Callback<Point>) -> Option<Self> {
+    pub(in crate::ui) fn new(element: Element, on_size: Callback<Point>) -> Option<Self> {
         let watched = element.clone();
         let tell = Closure::<dyn FnMut()>::new(move || {
             let area = watched.get_bounding_client_rect();
@@ -41,7 +41,7 @@ impl Drop for Watch {
 
 /// The size of an element; zero until it is known.
 #[hook]
-pub(super) fn use_size(element: &NodeRef) -> Point {
+pub(in crate::ui) fn use_size(element: &NodeRef) -> Point {
     let size = use_state_eq(Point::default);
     let setter = size.setter();
     use_effect_with(element.clone(), move |element| {

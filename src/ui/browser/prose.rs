@@ -88,7 +88,7 @@ pub fn prose_text(html: impl Into<AttrValue>) -> Html {
 
 /// Prose as nodes. Yew removes those by going from sibling to sibling, which fails once a browser has translated the text
 /// between them. So a part of a paragraph gets an element of its own.
-pub(super) fn fragment(html: AttrValue) -> Html {
+pub(in crate::ui) fn fragment(html: AttrValue) -> Html {
     let is_block = [
         "<p",
         "<ol",

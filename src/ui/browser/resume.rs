@@ -1,7 +1,7 @@
 //! A run's position when the reader left its page, restored by Back, Forward and Reload. It is saved per browser
 //! history entry, so a newly opened lesson starts from the beginning.
 
-use super::model::run::RunCell;
+use crate::ui::model::run::RunCell;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -65,13 +65,13 @@ pub fn kept(entry: &str) -> Option<Kept> {
 }
 
 /// If the run of an entry was in free play, the step from which on its acts are the reader's.
-pub(super) fn played_from(entry: &str) -> Option<u32> {
+pub(in crate::ui) fn played_from(entry: &str) -> Option<u32> {
     let kept = storage()?.get_item(&key(entry)).ok()??;
     kept.strip_prefix("own:")?.split_once(' ')?.0.parse().ok()
 }
 
 /// Notes whether this entry of the history is being presented. A clicker's F5 reloads the page.
-pub(super) fn set_presented(entry: Option<&str>, is_presented: bool) {
+pub(in crate::ui) fn set_presented(entry: Option<&str>, is_presented: bool) {
     if let Some(storage) = storage() {
         // Where nothing is kept, a reload ends presenter mode.
         let _ = match entry.filter(|_| is_presented) {
@@ -82,7 +82,7 @@ pub(super) fn set_presented(entry: Option<&str>, is_presented: bool) {
 }
 
 /// Whether it was when the page was left.
-pub(super) fn was_presented(entry: Option<&str>) -> bool {
+pub(in crate::ui) fn was_presented(entry: Option<&str>) -> bool {
     let presented = storage().and_then(|storage| storage.get_item(PRESENTED).ok()?);
     presented.is_some() && presented.as_deref() == entry
 }
@@ -118,7 +118,7 @@ impl Keeper {
     }
 
     /// The same, and from which step on they play it freely.
-    pub(super) fn set_owner(&self, own: bool, played_from: Option<u32>) {
+    pub(in crate::ui) fn set_owner(&self, own: bool, played_from: Option<u32>) {
         self.keep.owner.replace(match (own, played_from) {
             (false, _) => "shared".to_owned(),
             (true, None) => "own".to_owned(),

@@ -1,6 +1,6 @@
 //! What a keyboard event means for the page's shortcuts.
 
-use super::model::key_name::on_any_layout;
+use crate::ui::model::key_name::on_any_layout;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 

@@ -6,12 +6,11 @@
 
 use super::settings::use_prefs;
 use super::texts;
-use super::wiring;
-pub use super::wiring::{home, lab, pages, panels, tools}; // Released.
 use crate::chunk::Missing;
 use crate::lessons::{self, Entry, Opening};
 use crate::session::{fetch_links, has_links};
 use crate::strings::Strings;
+use crate::ui::wiring;
 use js_sys::{Array, Promise, Reflect};
 use std::cell::RefCell;
 use std::sync::OnceLock;
@@ -43,12 +42,12 @@ pub enum Chunk {
 }
 
 /// Grading and packing, for teachers. No lesson has this name.
-pub(super) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
+pub(in crate::ui) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
 /// The workshop, whose address is that of a lesson.
-pub(super) const WORKSHOP_CHUNK: Chunk = Chunk::Lesson(workshop::ID);
+pub(in crate::ui) const WORKSHOP_CHUNK: Chunk = Chunk::Lesson(workshop::ID);
 
 /// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.
-pub(super) struct Slot<T: 'static>(OnceLock<&'static T>);
+pub(in crate::ui) struct Slot<T: 'static>(OnceLock<&'static T>);
 
 impl<T> Slot<T> {
     pub const fn new() -> Self {
@@ -128,7 +127,7 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
 }
 
 /// The name of the chunk that opens a lesson's address: a lesson's, or the workshop's.
-pub(super) fn opener(id: &str) -> Option<&'static str> {
+pub(in crate::ui) fn opener(id: &str) -> Option<&'static str> {
     known_id(id).or((id == workshop::ID).then_some(workshop::ID))
 }
 

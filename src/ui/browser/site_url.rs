@@ -56,7 +56,7 @@ pub fn site() -> String {
 }
 
 /// The query of the one course that this copy of the site holds, if it is a package in an LMS.
-pub(super) fn packed_course() -> Option<String> {
+pub(in crate::ui) fn packed_course() -> Option<String> {
     document()?.get_attribute("data-package")
 }
 

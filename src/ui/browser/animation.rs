@@ -169,11 +169,11 @@ pub fn reduced_motion() -> bool {
 }
 
 /// Whether the reader points with a finger.
-pub(super) fn is_touch() -> bool {
+pub(in crate::ui) fn is_touch() -> bool {
     is_medium("(pointer: coarse)")
 }
 
-pub(super) fn is_medium(query: &str) -> bool {
+pub(in crate::ui) fn is_medium(query: &str) -> bool {
     let list = web_sys::window().and_then(|window| window.match_media(query).ok()?);
     list.is_some_and(|list| list.matches())
 }

@@ -1,7 +1,7 @@
 //! Texts that the page fetches on demand: a lesson's prose (one file per language) and the source of its protocol.
 
-use super::panels::prose::Prose;
-use super::place;
+use super::prose::Prose;
+use super::site_url;
 use crate::i18n::Lang;
 use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};
@@ -105,7 +105,7 @@ pub async fn fetch_code(lesson: &'static str) -> Option<AttrValue> {
 /// The text of a file of the site.
 pub async fn text_of(file: &str) -> Result<JsValue, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
-    let address = place::root().unwrap_or_default() + file;
+    let address = site_url::root().unwrap_or_default() + file;
     let response = JsFuture::from(window.fetch_with_str(&address)).await?;
     let response: web_sys::Response = response.dyn_into()?;
     if !response.ok() {

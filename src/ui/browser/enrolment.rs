@@ -1,14 +1,14 @@
 //! The course that the page is in, and the reader's own seeds if it gives each student some.
 
-use super::model::route::{Page, Route, asks_playground};
-use super::{place, store};
+use super::{site_url, storage};
 use crate::homework::course::Part;
 use crate::homework::query::value;
 use crate::homework::seat::Seat;
+use crate::ui::model::route::{Page, Route, asks_playground};
 
 /// The query of the course that the address is in.
 pub fn course() -> Option<String> {
-    match Route::parse(&place::asked()) {
+    match Route::parse(&site_url::asked()) {
         Route::Lesson(route) => route.course,
         Route::Page(Page::Course | Page::Tasks, query) if !query.is_empty() => Some(query),
         _ => None,
@@ -22,13 +22,13 @@ pub fn key() -> Option<String> {
 
 /// The ID that the reader gave in such a course.
 pub fn id() -> Option<String> {
-    store::get(&format!("id.{}", key()?)).filter(|id| !id.trim().is_empty())
+    storage::get(&format!("id.{}", key()?)).filter(|id| !id.trim().is_empty())
 }
 
 /// Keeps the reader's ID for this course.
 pub fn set_id(id: &str) {
     if let Some(key) = key() {
-        store::set(&format!("id.{key}"), id.trim());
+        storage::set(&format!("id.{key}"), id.trim());
     }
 }
 
@@ -50,7 +50,7 @@ pub fn scope() -> String {
 
 /// Where the page must go instead of this route: a student gives an ID first, and a package has only its course.
 pub fn detour(route: &Route) -> Option<String> {
-    let packed = place::packed_course();
+    let packed = site_url::packed_course();
     let to_course = |query: &str| Some(format!("#/course?{query}"));
     match (route, &packed) {
         (Route::Page(Page::Course, query), _) if packed.as_ref().is_none_or(|it| it == query) => {
@@ -60,7 +60,7 @@ pub fn detour(route: &Route) -> Option<String> {
         (_, None) => None,
         (Route::Lesson(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
             let mut inside = lesson.clone();
-            let mark = if asks_playground(&place::asked()) {
+            let mark = if asks_playground(&site_url::asked()) {
                 "?play=1&"
             } else {
                 "?"

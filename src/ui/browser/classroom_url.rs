@@ -2,8 +2,8 @@
 //!
 //! `netsplit serve` names its address in the room's network as `data-room` of each page. The first load uses none of this.
 
-use super::model::loopback;
 use crate::strings::Strings;
+use crate::ui::model::loopback;
 use yew::prelude::*;
 
 /// The address as others can open it: the room's in place of a loopback address, if the server named one.

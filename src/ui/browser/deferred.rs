@@ -61,7 +61,7 @@ impl Slice {
     }
 
     /// One of this length.
-    pub(super) fn of(length_ms: f64) -> Self {
+    pub(in crate::ui) fn of(length_ms: f64) -> Self {
         Self {
             began_ms: js_sys::Date::now(),
             length_ms,

@@ -1,7 +1,7 @@
 //! The reader's settings: language, theme, keyboard shortcuts.
 
-use super::place;
-use super::store;
+use super::site_url;
+use super::storage;
 use crate::i18n::Lang;
 use crate::strings::Strings;
 use yew::prelude::*;
@@ -58,32 +58,32 @@ impl Settings {
     /// Loads the settings from the last visit, falling back to the browser's language and the defaults. A page
     /// generated for one language uses that language.
     pub fn load() -> Self {
-        let kept = || Lang::from_tag(&store::get("lang")?);
-        let lang = place::lang().or_else(kept);
-        let theme = store::get("theme")
+        let kept = || Lang::from_tag(&storage::get("lang")?);
+        let lang = site_url::lang().or_else(kept);
+        let theme = storage::get("theme")
             .and_then(|name| Theme::ALL.into_iter().find(|theme| theme.name() == name));
         Self {
             lang: lang.or_else(browser_lang).unwrap_or_default(),
             theme: theme.unwrap_or_default(),
-            keys: store::get("keys").as_deref() != Some("off"),
-            from_start: store::get("open").as_deref() == Some("start"),
+            keys: storage::get("keys").as_deref() != Some("off"),
+            from_start: storage::get("open").as_deref() == Some("start"),
         }
     }
 
     /// Saves the settings that differ from `before` for the next visit.
     pub fn save(self, before: Self) {
         if self.lang != before.lang {
-            store::set("lang", self.lang.tag());
-            place::turn(self.lang);
+            storage::set("lang", self.lang.tag());
+            site_url::turn(self.lang);
         }
         if self.theme != before.theme {
-            store::set("theme", self.theme.name());
+            storage::set("theme", self.theme.name());
         }
         if self.keys != before.keys {
-            store::set("keys", if self.keys { "on" } else { "off" });
+            storage::set("keys", if self.keys { "on" } else { "off" });
         }
         if self.from_start != before.from_start {
-            store::set("open", if self.from_start { "start" } else { "alive" });
+            storage::set("open", if self.from_start { "start" } else { "alive" });
         }
     }
 
