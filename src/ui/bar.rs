@@ -1,11 +1,11 @@
 //! The one thin bar over every page.
 
 use super::browser::settings::{Prefs, Settings, Theme};
-use super::dropdown::Dropdown;
-use super::icons::{Sign, icon};
 use super::map::page_links;
 use super::model::route::only_lang;
 use super::shell::Props;
+use super::widgets::dropdown::Dropdown;
+use super::widgets::icons::{Sign, icon};
 use crate::i18n::{Lang, Text};
 use crate::strings::Strings;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The names of the branches of a run, on the timeline.
 
 use super::browser::settings::use_prefs;
-use super::icons::{Sign, icon};
 use super::model::act::Act;
+use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::session::BranchInfo;
 use crate::strings::Strings;

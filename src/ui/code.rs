@@ -1,8 +1,8 @@
 //! The address of a moment as a QR code, for the phones of an audience.
 
 use super::browser::classroom_url;
-use super::dialog::Dialog;
 use super::share::Shared;
+use super::widgets::dialog::Dialog;
 use crate::strings::Strings;
 use crate::strings::values;
 use core::fmt::Write as _;

@@ -23,9 +23,15 @@ modules! {
     awake { browser::awake::* }
     chunks { browser::chunks::*, wiring::home, wiring::lab, wiring::pages, wiring::panels, wiring::tools }
     deferred { browser::deferred::* }
+    dialog { widgets::dialog::* }
+    dropdown { widgets::dropdown::* }
+    icons { widgets::icons::* }
+    live { widgets::live_region::* }
     moment { browser::resume::* }
+    notices { widgets::notices::* }
     place { browser::site_url::* }
     play { browser::animation::* }
+    roving { widgets::roving::* }
     settings { browser::settings::* }
     sheet { browser::sheet::* }
     store { browser::storage::* }

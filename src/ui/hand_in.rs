@@ -3,9 +3,9 @@
 use super::browser::settings::use_prefs;
 use super::browser::site_url;
 use super::browser::storage;
-use super::dialog::Dialog;
 use super::model::route::LessonRoute;
 use super::share::CopyField;
+use super::widgets::dialog::Dialog;
 use crate::homework::seat::signed;
 use crate::homework::{Solved, submission};
 use crate::strings::Strings;

@@ -1,8 +1,8 @@
 //! Help: where the controls are, keyboard shortcuts, and a legend of the shapes on the stage.
 
 use super::browser::settings::{Prefs, Settings};
-use super::dialog::Dialog;
 use super::map::page_links;
+use super::widgets::dialog::Dialog;
 use crate::i18n::{Lang, Text};
 use crate::strings::{MoreStrings, PlayStrings, Strings};
 use yew::prelude::*;

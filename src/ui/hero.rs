@@ -3,12 +3,12 @@
 
 use super::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use super::browser::deferred::{Deferred, is_beginning};
-use super::icons::{Sign, icon};
 use super::map::{fetch_ahead, number};
 use super::model::route::LessonRoute;
 use super::named::Named;
 use super::stage::pick::toggled;
 use super::stage::{Painter, Pick, Stage};
+use super::widgets::icons::{Sign, icon};
 use crate::checks::Verdict;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Opening;

@@ -4,8 +4,8 @@ mod questions;
 
 use super::browser::chunks::Chunk;
 use super::browser::deferred::Deferred;
-use super::icons::{Sign, icon};
 use super::progress::{may_go, solved_before};
+use super::widgets::icons::{Sign, icon};
 
 use super::browser::site_url;
 use super::browser::storage::{self, use_other_tabs};

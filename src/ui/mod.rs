@@ -27,12 +27,6 @@ mod class;
 #[cfg(target_arch = "wasm32")]
 pub mod code;
 #[cfg(target_arch = "wasm32")]
-mod copy_button;
-#[cfg(target_arch = "wasm32")]
-pub mod dialog;
-#[cfg(target_arch = "wasm32")]
-pub mod dropdown;
-#[cfg(target_arch = "wasm32")]
 pub mod hand_in;
 #[cfg(target_arch = "wasm32")]
 pub mod help;
@@ -41,15 +35,11 @@ pub mod hero;
 #[cfg(target_arch = "wasm32")]
 pub mod home;
 #[cfg(target_arch = "wasm32")]
-pub mod icons;
-#[cfg(target_arch = "wasm32")]
 pub mod keys;
 #[cfg(target_arch = "wasm32")]
 pub mod lab;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_page;
-#[cfg(target_arch = "wasm32")]
-pub mod live;
 #[cfg(target_arch = "wasm32")]
 pub mod map;
 #[cfg(target_arch = "wasm32")]
@@ -58,23 +48,17 @@ mod model;
 #[cfg(target_arch = "wasm32")]
 pub mod named;
 #[cfg(target_arch = "wasm32")]
-pub mod notices;
-#[cfg(target_arch = "wasm32")]
 pub mod offline;
 #[cfg(target_arch = "wasm32")]
 pub mod pages;
 #[cfg(target_arch = "wasm32")]
 pub mod panels;
 #[cfg(target_arch = "wasm32")]
-mod param_field;
-#[cfg(target_arch = "wasm32")]
 pub mod picture;
 #[cfg(target_arch = "wasm32")]
 mod progress;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
-#[cfg(target_arch = "wasm32")]
-pub mod roving;
 #[cfg(target_arch = "wasm32")]
 pub mod share;
 #[cfg(target_arch = "wasm32")]
@@ -89,6 +73,8 @@ pub mod timeline;
 pub mod transport;
 #[cfg(target_arch = "wasm32")]
 pub mod violation_card;
+#[cfg(target_arch = "wasm32")]
+mod widgets;
 #[cfg(target_arch = "wasm32")]
 mod wiring;
 #[cfg(target_arch = "wasm32")]

@@ -1,7 +1,7 @@
 //! The tasks that were solved in this browser: keeping them, and showing that they are.
 
 use super::browser::{enrolment, site_url, storage};
-use super::icons::{Sign, icon};
+use super::widgets::icons::{Sign, icon};
 use crate::homework::{Solved, known, read_kept, write_kept};
 use crate::i18n::Lang;
 use crate::session::TaskView;

@@ -2,7 +2,7 @@
 //! the answer is shown (peer instruction).
 
 use super::browser::prose::{Prose, halves, prose_text};
-use super::dialog::Dialog;
+use super::widgets::dialog::Dialog;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Section;
 use crate::strings::Strings;

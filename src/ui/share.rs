@@ -5,9 +5,9 @@ use super::browser::clipboard;
 pub use super::browser::clipboard::copy; // Released.
 use super::browser::download::save;
 use super::browser::settings::use_prefs;
-use super::dialog::Dialog;
-use super::icons::{Sign, icon};
 use super::model::sharer_note::{CHARS_MAX, clean, encoded};
+use super::widgets::dialog::Dialog;
+use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::session::LinkError;
 use crate::session::export::Format;

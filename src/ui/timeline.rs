@@ -6,8 +6,8 @@ pub use lanes::LanesQuery;
 
 use super::branches::BranchName;
 use super::browser::settings::use_prefs;
-use super::icons::{Sign, icon};
 use super::model::act::Act;
+use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::scene::Stretch;
 use crate::session::{BranchInfo, MarkKind, Status, TimelineMark};

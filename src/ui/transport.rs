@@ -3,9 +3,9 @@
 use super::browser::animation::{SPEED_MILLI_MAX, slider_to_speed, speed_to_slider, speed_words};
 use super::browser::focus::{leave_after_pointer, leave_list_after_pointer};
 use super::browser::settings::use_prefs;
-use super::icons::{Sign, icon};
 use super::model::act::Act;
 use super::model::free_play_act::PlayAct;
+use super::widgets::icons::{Sign, icon};
 use crate::i18n::{Lang, fill};
 use crate::session::Status;
 use crate::strings::{PlayStrings, Strings};

@@ -1,7 +1,7 @@
 //! The violation card: when a property breaks, the stage explains what happened before anything else continues.
 
-use super::icons::{Sign, icon};
 use super::model::act::Act;
+use super::widgets::icons::{Sign, icon};
 use crate::checks::{Kind, Verdict};
 use crate::i18n::{Lang, Text, fill};
 use crate::session::PropertyView;

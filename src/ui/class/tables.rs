@@ -8,7 +8,7 @@ use crate::session::lesson_of;
 use crate::strings::LabStrings;
 use crate::ui::browser::texts;
 use crate::ui::hand_in::run_address;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use std::cmp::Reverse;
 use std::ops::Range;
 use std::rc::Rc;

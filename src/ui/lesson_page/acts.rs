@@ -14,7 +14,7 @@ use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::storage;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::modes::{Event, STORY_TAB, TASKS_TAB};
-use crate::ui::notices::Tone;
+use crate::ui::widgets::notices::Tone;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -11,8 +11,6 @@ use crate::sim::{Input, Micros};
 use crate::strings::Strings;
 use crate::ui::browser::chunks::{Chunk, Coming};
 use crate::ui::browser::deferred::Deferred;
-use crate::ui::dropdown::Dropdown;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::menus::Toolbar;
 use crate::ui::model::act::Act;
 use crate::ui::panels::chart::Props as Charted;
@@ -20,6 +18,8 @@ use crate::ui::panels::story_column::tabs;
 use crate::ui::panels::tracks::tracks_row_in;
 use crate::ui::timeline::Timeline;
 use crate::ui::transport::{Speeds, play_button, steps, transport_more};
+use crate::ui::widgets::dropdown::Dropdown;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 static AGAIN: Text = Text::new("Show it again", "再看一遍");

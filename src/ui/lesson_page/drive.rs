@@ -10,9 +10,9 @@ use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Event, PLAY_TAB, STORY_TAB};
 use crate::ui::model::run::RunCell;
-use crate::ui::notices::Tone;
 use crate::ui::panels::story::Way;
 use crate::ui::panels::story_column::MEASURE_TAB;
+use crate::ui::widgets::notices::Tone;
 use yew::prelude::Context;
 
 /// The most steps that are looked through for the next event worth seeing.

@@ -4,7 +4,7 @@ use super::playback::Motion;
 use super::{GOOD_MS, LessonPage};
 use crate::session::Advance;
 use crate::ui::model::modes::{PLAY_TAB, TASKS_TAB};
-use crate::ui::notices::{Notice, Tone};
+use crate::ui::widgets::notices::{Notice, Tone};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::playback::Motion;
 use super::{LessonPage, Links, Mode};
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Event, PLAY_TAB, TASKS_TAB};
-use crate::ui::notices::Tone;
+use crate::ui::widgets::notices::Tone;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,11 +7,11 @@ use crate::session::short;
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::icons::{PlaySign, Sign, icon};
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::panels::predict::prediction_card;
 use crate::ui::stage::ToolBar;
+use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use kit::session::{Consequence, Report};
 use yew::prelude::*;
 

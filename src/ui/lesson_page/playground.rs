@@ -9,7 +9,7 @@ use crate::strings::PlayStrings;
 use crate::ui::model::modes::{Authorship, Event, STORY_TAB};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
-use crate::ui::notices::Tone;
+use crate::ui::widgets::notices::Tone;
 use kit::session::playground::{Player, Tick};
 
 /// What is to be pressed next.

@@ -7,7 +7,7 @@ use crate::session::{Drive, EventRow, LinkError};
 use crate::sim::{Input, Micros, NodeId};
 use crate::ui::browser::resume::Keeper;
 use crate::ui::model::act::Thing;
-use crate::ui::notices::Notice;
+use crate::ui::widgets::notices::Notice;
 use std::rc::Rc;
 use yew::AttrValue;
 

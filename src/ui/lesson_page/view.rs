@@ -14,8 +14,6 @@ use crate::strings::values::link_error;
 use crate::ui::browser::chunks::{Chunk, Coming, over};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::focus::has_focus;
-use crate::ui::icons::{Sign, icon};
-use crate::ui::live::Live;
 use crate::ui::menus::Tool;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::free_play_act::PlayAct;
@@ -23,7 +21,6 @@ use crate::ui::model::modes::{PLAY_TAB, STORY_TAB};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
-use crate::ui::notices::notices;
 use crate::ui::panels::setup::Specs;
 use crate::ui::panels::story::Showing;
 use crate::ui::panels::story_column::StoryColumn;
@@ -31,6 +28,9 @@ use crate::ui::panels::tracks::running_track;
 use crate::ui::shell::Shell;
 use crate::ui::stage::Stage;
 use crate::ui::violation_card::violation_card;
+use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::live_region::Live;
+use crate::ui::widgets::notices::notices;
 use yew::prelude::*;
 
 impl LessonPage {

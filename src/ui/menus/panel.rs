@@ -3,7 +3,7 @@
 
 use crate::ui::browser::focus::focus;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};

@@ -8,8 +8,8 @@ use crate::session::short;
 use crate::sim::{
     Input, Latency, Lie, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault, NodeId,
 };
-use crate::ui::icons::MASK;
 use crate::ui::model::stage_tool::toggled_lie;
+use crate::ui::widgets::icons::MASK;
 
 /// How late a slowed node handles everything, and a delayed message arrives.
 const SLOW: Micros = Micros::from_ms(50);

@@ -6,7 +6,7 @@ use crate::session::Role;
 use crate::sim::{Input, NodeFault, NodeId, Target};
 use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::roving::use_roving;
+use crate::ui::widgets::roving::use_roving;
 use yew::prelude::*;
 
 /// The panels that the toolbar can open.

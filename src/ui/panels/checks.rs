@@ -5,8 +5,8 @@ use crate::i18n::{Lang, fill};
 use crate::session::PropertyView;
 use crate::strings::Strings;
 use crate::strings::values;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// Every property and its status, violated ones first.

@@ -3,8 +3,8 @@
 use crate::session::TaskCondition;
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 

@@ -10,9 +10,9 @@ use crate::sim::NodeId;
 use crate::strings::values::event_kind;
 use crate::strings::{DiagramStrings, MoreStrings, Strings};
 use crate::ui::browser::texts;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::named::legend;
 use crate::ui::picture::{self, Picture};
+use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -2,7 +2,6 @@
 
 use super::inspector_tabs::inspector_tab;
 use super::state::StatePanel;
-use super::tabs::{Tab, Tabs};
 use super::why::reasons_card;
 use super::wide::use_wide;
 use crate::checks::Verdict;
@@ -15,6 +14,7 @@ use crate::session::{
 use crate::sim::{Micros, NodeId};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::{Act, EventQuery, Window};
+use crate::ui::widgets::tabs::{Tab, Tabs};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -14,7 +14,7 @@ use crate::ui::browser::animation::Frames;
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::lab::background::{Background, Said, Task, Trials};
-use crate::ui::param_field::{Field, field};
+use crate::ui::widgets::param_field::{Field, field};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -30,7 +30,6 @@ pub mod state;
 pub mod story;
 pub mod story_column;
 mod story_tabs;
-pub mod tabs;
 pub mod tasks;
 pub mod tracks;
 pub mod variants;
@@ -64,4 +63,5 @@ pub static PANELS: Panels = Panels {
 
 super::compat::modules! {
     prose { browser::prose::* }
+    tabs { widgets::tabs::* }
 }

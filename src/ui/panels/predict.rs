@@ -5,8 +5,8 @@ use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
 use crate::strings::Strings;
 use crate::ui::browser::prose::{Prose, halves, prose_text};
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// The question, its options and, once answered, the actual outcome with an explanation.

@@ -9,8 +9,8 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use crate::ui::model::stories::{STORY, running_demonstration};
-use crate::ui::param_field;
-pub use crate::ui::param_field::{Field, field}; // Released.
+use crate::ui::widgets::param_field;
+pub use crate::ui::widgets::param_field::{Field, field}; // Released.
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::session::NodeView;
 use crate::sim::NodeId;
 use crate::strings::{DiagramStrings, Strings};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
 

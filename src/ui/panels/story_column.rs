@@ -3,7 +3,6 @@
 use super::conditions::ConditionsQuery;
 use super::setup::Specs;
 use super::story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
-use super::tabs::{Tab, Tabs};
 use super::tracks::{next_track, track_tasks};
 use super::variants::{choices, is_taken};
 use crate::homework::course::Part;
@@ -19,6 +18,7 @@ use crate::ui::model::free_play_act::PlayAct;
 pub use crate::ui::model::modes::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, READING_TAB};
 use crate::ui::progress::keep_solved;
+use crate::ui::widgets::tabs::{Tab, Tabs};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

@@ -3,8 +3,8 @@
 use crate::i18n::{Lang, fill};
 use crate::session::EventRow;
 use crate::strings::{PlayStrings, Strings};
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use kit::session::Consequence;
 use yew::prelude::*;
 

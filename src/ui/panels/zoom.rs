@@ -2,7 +2,7 @@
 
 use crate::sim::Micros;
 use crate::strings::Strings;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// How much time a window spans, in milliseconds.

@@ -3,11 +3,11 @@
 use crate::strings::PlayStrings;
 use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::dropdown::Dropdown;
-use crate::ui::icons::{PlaySign, Sign, icon};
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::stage_tool::StageTool;
-use crate::ui::roving::use_roving;
+use crate::ui::widgets::dropdown::Dropdown;
+use crate::ui::widgets::icons::{PlaySign, Sign, icon};
+use crate::ui::widgets::roving::use_roving;
 use yew::prelude::*;
 
 /// The properties of [`ToolBar`].

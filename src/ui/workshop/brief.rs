@@ -5,7 +5,7 @@ use super::with_code;
 use crate::i18n::{Lang, Text, say};
 use crate::lessons;
 use crate::ui::model::route::LessonRoute;
-use crate::ui::panels::tabs::{Tab, Tabs};
+use crate::ui::widgets::tabs::{Tab, Tabs};
 use std::rc::Rc;
 use workshop::{Assignment, Cost};
 use yew::prelude::*;

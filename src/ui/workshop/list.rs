@@ -3,8 +3,8 @@
 use super::{TITLE, address, drafts};
 use crate::i18n::Lang;
 use crate::lessons;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::route::LessonRoute;
+use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, Listed};
 use yew::prelude::*;
 

@@ -7,8 +7,8 @@ use super::view::button;
 use super::worker_pool::Check;
 use crate::i18n::{Lang, Text, say};
 use crate::strings::Strings;
-use crate::ui::icons::{Sign, icon};
 use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, RUNS_DEFAULT, Report};
 use yew::prelude::*;
 

@@ -8,11 +8,11 @@ use super::{TITLE, address, drafts};
 use crate::i18n::{Lang, say};
 use crate::ui::browser::python;
 use crate::ui::hand_in::{HandIn, Run, run_address};
-use crate::ui::icons::{Sign, icon};
 use crate::ui::lesson_page::LessonPage;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::panels::state::Footnote;
 use crate::ui::shell::Shell;
+use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, Listed};
 use yew::prelude::*;
 

@@ -8,11 +8,11 @@ use crate::session::{HuntEnd, HuntFind, HuntReport, HuntStop, Origin, PropertyVi
 use crate::sim::Micros;
 use crate::strings::LabStrings;
 use crate::ui::browser::classroom_url;
-use crate::ui::copy_button::CopyButton;
 use crate::ui::hand_in::run_address;
-use crate::ui::icons::Sign;
 use crate::ui::lab::background::{End, Explored, Way};
 use crate::ui::model::route::LessonRoute;
+use crate::ui::widgets::copy_button::CopyButton;
+use crate::ui::widgets::icons::Sign;
 use yew::prelude::*;
 
 /// The result, when there is one.

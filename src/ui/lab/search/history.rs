@@ -5,7 +5,7 @@ use super::{Msg, Search, filled, light};
 use crate::i18n::{Lang, fill};
 use crate::session::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged};
 use crate::strings::LabStrings;
-use crate::ui::icons::Sign;
+use crate::ui::widgets::icons::Sign;
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -13,7 +13,7 @@ use crate::session::{Breakage, Origin, Params};
 use crate::strings::LabStrings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use controller::{Controller, Job};
 use form::form;
 use std::cell::RefCell;

@@ -15,7 +15,7 @@ use crate::sim::MessageId;
 use crate::ui::lesson_page::hosted::Moment;
 use crate::ui::model::act::Act;
 use crate::ui::model::renumbering::Renumbering;
-use crate::ui::panels::tabs::{Tab, Tabs};
+use crate::ui::widgets::tabs::{Tab, Tabs};
 use std::rc::Rc;
 use workshop::trace::{Step, Trace};
 use yew::prelude::*;

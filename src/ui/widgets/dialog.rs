@@ -1,8 +1,8 @@
 //! A modal dialog: the browser's own, which keeps focus inside, closes on Escape, and gives focus
 //! back.
 
-use super::browser::settings::use_prefs;
 use super::icons::{Sign, icon};
+use crate::ui::browser::settings::use_prefs;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 

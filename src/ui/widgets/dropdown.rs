@@ -1,7 +1,7 @@
 //! A button that shows and hides a panel of further controls.
 
-use super::browser::chunks::Chunk;
-use super::browser::focus::focus;
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::focus::focus;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};

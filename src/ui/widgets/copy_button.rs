@@ -1,10 +1,10 @@
 //! A button that copies. Where the browser refuses, the text is shown, selected, for the reader to
 //! copy.
 
+use super::icons::{Sign, icon};
 use crate::i18n::Lang;
 use crate::strings::Strings;
 use crate::ui::browser::clipboard::copy;
-use crate::ui::icons::{Sign, icon};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

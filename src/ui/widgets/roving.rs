@@ -1,7 +1,7 @@
 //! A row of buttons that is one stop of the Tab key: arrows go from one button to the next, as the ARIA practices
 //! have it for toolbars.
 
-use super::browser::focus::focus;
+use crate::ui::browser::focus::focus;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -132,7 +132,7 @@ pub fn icon(sign: Sign) -> Html {
 
 /// An icon of free play. [`Sign`] is released and exhaustive, so it gets no further variants.
 #[derive(Copy, Clone)]
-pub(super) enum PlaySign {
+pub(in crate::ui) enum PlaySign {
     Pointer,
     Scissors,
     Drop,
@@ -142,11 +142,11 @@ pub(super) enum PlaySign {
 }
 
 /// The strokes that stand for a lie, as a tool and in a menu.
-pub(super) const MASK: &str =
+pub(in crate::ui) const MASK: &str =
     "M5 4.5q7 3 14 0V12a7 8 0 0 1-14 0zM8 10l2 1M16 10l-2 1M9 15q3 2.5 6 0";
 
 impl PlaySign {
-    pub(super) fn icon(self) -> Html {
+    pub(in crate::ui) fn icon(self) -> Html {
         strokes(match self {
             Self::Pointer => "M6 4v14l4-3.5 2.5 5.5 2.5-1.2-2.5-5.3H18z",
             Self::Scissors => {

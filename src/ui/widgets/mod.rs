@@ -1,0 +1,11 @@
+//! Controls that any part of the page may use.
+
+pub mod copy_button;
+pub mod dialog;
+pub mod dropdown;
+pub mod icons;
+pub mod live_region;
+pub mod notices;
+pub mod param_field;
+pub mod roving;
+pub mod tabs;
