@@ -21,19 +21,27 @@ modules! {
 #[cfg(target_arch = "wasm32")]
 modules! {
     awake { browser::awake::* }
+    bar { site::bar::* }
     chunks { browser::chunks::*, wiring::home, wiring::lab, wiring::pages, wiring::panels, wiring::tools }
+    code { site::qr_code::* }
     deferred { browser::deferred::* }
     dialog { widgets::dialog::* }
     dropdown { widgets::dropdown::* }
+    hand_in { site::hand_in::* }
+    help { site::help::* }
     icons { widgets::icons::* }
     live { widgets::live_region::* }
+    map { site::map::* }
     moment { browser::resume::* }
     notices { widgets::notices::* }
+    offline { site::offline::* }
     place { browser::site_url::* }
     play { browser::animation::* }
     roving { widgets::roving::* }
     settings { browser::settings::* }
+    share { site::share::*, browser::clipboard::copy }
     sheet { browser::sheet::* }
+    shell { site::shell::*, browser::keyboard::is_typing }
     store { browser::storage::* }
     texts { browser::texts::* }
 }

@@ -3,9 +3,9 @@
 
 use super::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use super::browser::deferred::{Deferred, is_beginning};
-use super::map::{fetch_ahead, number};
 use super::model::route::LessonRoute;
 use super::named::Named;
+use super::site::map::{fetch_ahead, number};
 use super::stage::pick::toggled;
 use super::stage::{Painter, Pick, Stage};
 use super::widgets::icons::{Sign, icon};

@@ -4,10 +4,10 @@
 use super::browser::chunks::{self, Chunk, use_chunks};
 use super::browser::deferred::Deferred;
 use super::hero::Hero;
-use super::map::{FAMOUS_ADDRESS, LessonMap};
 use super::model::route::LessonRoute;
-use super::offline::KeepOffline;
-use super::shell::Shell;
+use super::site::map::{FAMOUS_ADDRESS, LessonMap};
+use super::site::offline::KeepOffline;
+use super::site::shell::Shell;
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{HomeStrings, Strings};

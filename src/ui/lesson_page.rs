@@ -43,7 +43,7 @@ pub use super::model::run::{OpenedRun, RunCell, cell};
 use super::panels::conditions::ConditionsQuery;
 use super::panels::inspector::Queries;
 use super::panels::story_column::STORY_TAB;
-use super::share::Shared;
+use super::site::share::Shared;
 use super::stage::Painter;
 use super::timeline::LanesQuery;
 use crate::homework::course::Part;

@@ -13,8 +13,6 @@ pub use compat::*;
 #[cfg(target_arch = "wasm32")]
 pub mod app;
 #[cfg(target_arch = "wasm32")]
-pub mod bar;
-#[cfg(target_arch = "wasm32")]
 pub mod begin;
 #[cfg(target_arch = "wasm32")]
 mod blank;
@@ -24,12 +22,6 @@ pub mod branches;
 mod browser;
 #[cfg(target_arch = "wasm32")]
 mod class;
-#[cfg(target_arch = "wasm32")]
-pub mod code;
-#[cfg(target_arch = "wasm32")]
-pub mod hand_in;
-#[cfg(target_arch = "wasm32")]
-pub mod help;
 #[cfg(target_arch = "wasm32")]
 pub mod hero;
 #[cfg(target_arch = "wasm32")]
@@ -41,14 +33,10 @@ pub mod lab;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_page;
 #[cfg(target_arch = "wasm32")]
-pub mod map;
-#[cfg(target_arch = "wasm32")]
 pub mod menus;
 mod model;
 #[cfg(target_arch = "wasm32")]
 pub mod named;
-#[cfg(target_arch = "wasm32")]
-pub mod offline;
 #[cfg(target_arch = "wasm32")]
 pub mod pages;
 #[cfg(target_arch = "wasm32")]
@@ -56,13 +44,9 @@ pub mod panels;
 #[cfg(target_arch = "wasm32")]
 pub mod picture;
 #[cfg(target_arch = "wasm32")]
-mod progress;
-#[cfg(target_arch = "wasm32")]
 pub mod quiz;
 #[cfg(target_arch = "wasm32")]
-pub mod share;
-#[cfg(target_arch = "wasm32")]
-pub mod shell;
+mod site;
 #[cfg(target_arch = "wasm32")]
 pub mod stage;
 #[cfg(target_arch = "wasm32")]

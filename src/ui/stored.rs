@@ -9,7 +9,7 @@ use super::browser::texts;
 use super::lesson_page::LessonPage;
 use super::model::route::LessonRoute;
 use super::model::run::{OpenedRun, cell};
-use super::shell::Shell;
+use super::site::shell::Shell;
 use crate::sim::Micros;
 use crate::ui::browser::chunks;
 use std::rc::{Rc, Weak};

@@ -11,9 +11,10 @@ use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
 use super::pages::{self, PAGES, Pages};
 use super::panels::{Panels, story, story_column};
+use super::site::shell;
 use super::stage::gestures;
+use super::timeline;
 use super::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
-use super::{shell, timeline};
 use crate::chunk::Missing;
 
 kit::chunk! {

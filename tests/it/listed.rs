@@ -57,13 +57,13 @@ fn every_folder_of_a_lesson_is_listed() {
 #[test]
 fn every_lesson_has_its_stories_and_its_question_on_the_map() {
     // The map is compiled only for the browser.
-    let questions = include_str!("../../src/ui/map/questions.rs");
+    let questions = include_str!("../../src/ui/site/map/questions.rs");
     for about in lessons::abouts() {
         let id = about.id;
         let has_stories = !lessons::stories(id).is_empty();
         assert!(has_stories, "add {id} to src/lessons/stories.rs");
         let has_question = questions.contains(&format!("\n    (\"{id}\", "));
-        assert!(has_question, "add {id} to src/ui/map/questions.rs");
+        assert!(has_question, "add {id} to src/ui/site/map/questions.rs");
     }
 }
 

@@ -26,7 +26,7 @@ const TEMPLATE_MINUTES: usize = 10;
 const MANIFEST: &str = "Cargo.toml";
 const LESSONS: &str = "src/lessons/mod.rs";
 const STORIES: &str = "src/lessons/stories.rs";
-const QUESTIONS: &str = "src/ui/map/questions.rs";
+const QUESTIONS: &str = "src/ui/site/map/questions.rs";
 
 /// What a checkout needs to build the site and to run the end-to-end tests.
 #[rustfmt::skip]
@@ -400,7 +400,7 @@ mod tests {
             r#"Cargo.toml: lesson-two-words.path = "lessons/two-words""#,
             r#"src/lessons/mod.rs: two_words, two_words_lab: lesson_two_words;"#,
             r#"src/lessons/stories.rs: "two-words": "two-words" 10;"#,
-            r#"src/ui/map/questions.rs: ("two-words", Text::new("What if a message comes twice?", "消息到达两次，怎么办？")),"#,
+            r#"src/ui/site/map/questions.rs: ("two-words", Text::new("What if a message comes twice?", "消息到达两次，怎么办？")),"#,
         ];
         assert_eq!(added, expect);
     }

@@ -9,7 +9,7 @@ use crate::pages::{HOME, OEMBED, PICTURES, Snapshot};
 pub const ROOT: &str = "@root/";
 /// The tags of the languages, the one without a folder of its own first.
 pub const LANGS: [&str; 2] = ["en", "zh-CN"];
-/// The height that a frame 800 pixels wide asks for; `src/ui/share.rs` offers the same.
+/// The height that a frame 800 pixels wide asks for; `src/ui/site/share.rs` offers the same.
 const FRAME_HEIGHT: u32 = 489;
 
 /// The folder of a page, relative to the site.

@@ -7,7 +7,7 @@ use crate::i18n::{Lang, say};
 use crate::session::lesson_of;
 use crate::strings::LabStrings;
 use crate::ui::browser::texts;
-use crate::ui::hand_in::run_address;
+use crate::ui::site::hand_in::run_address;
 use crate::ui::widgets::icons::{Sign, icon};
 use std::cmp::Reverse;
 use std::ops::Range;

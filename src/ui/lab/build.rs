@@ -13,7 +13,7 @@ use crate::ui::browser::enrolment;
 use crate::ui::browser::focus::come_to;
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::model::route::LessonRoute;
-use crate::ui::progress::{keep_solved, light, solved_before};
+use crate::ui::site::progress::{keep_solved, light, solved_before};
 use crate::ui::widgets::icons::{Sign, icon};
 use std::cell::RefCell;
 use std::rc::Rc;

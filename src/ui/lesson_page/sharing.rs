@@ -9,7 +9,7 @@ use crate::ui::model::act::Act;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::model::sharer_note::decoded;
-use crate::ui::share::Shared;
+use crate::ui::site::share::Shared;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -25,7 +25,7 @@ use crate::ui::panels::setup::Specs;
 use crate::ui::panels::story::Showing;
 use crate::ui::panels::story_column::StoryColumn;
 use crate::ui::panels::tracks::running_track;
-use crate::ui::shell::Shell;
+use crate::ui::site::shell::Shell;
 use crate::ui::stage::Stage;
 use crate::ui::violation_card::violation_card;
 use crate::ui::widgets::icons::{Sign, icon};

@@ -3,8 +3,8 @@
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{LabStrings, Strings};
-use crate::ui::map::page_link;
 use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::site::map::page_link;
 use yew::prelude::*;
 
 /// The part of the gallery's URL after the name of the broken variants page.

@@ -21,8 +21,8 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
 use crate::ui::browser::site_url;
-use crate::ui::map::page_name;
 use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::site::map::page_name;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/pages.css");

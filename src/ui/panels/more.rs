@@ -4,8 +4,8 @@ use super::question::question;
 use crate::homework::course::Part;
 use crate::strings::Strings;
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::map::{page_link, page_links};
 use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::site::map::{page_link, page_links};
 use yew::prelude::*;
 
 /// Explanations, mistakes, notes for teachers and sources, each folded until it is asked for.

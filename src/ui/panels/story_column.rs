@@ -17,7 +17,7 @@ use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 pub use crate::ui::model::modes::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, READING_TAB};
-use crate::ui::progress::keep_solved;
+use crate::ui::site::progress::keep_solved;
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -13,12 +13,12 @@ use crate::ui::browser::focus::come_to;
 use crate::ui::browser::prose::prose_text;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::storage::{self, use_other_tabs};
-use crate::ui::map::page_link;
 use crate::ui::model::act::Act;
 use crate::ui::model::route::Page;
 use crate::ui::model::stories;
-use crate::ui::progress;
-pub use crate::ui::progress::{keep, keep_solved, light, solved_before}; // Released.
+use crate::ui::site::map::page_link;
+use crate::ui::site::progress;
+pub use crate::ui::site::progress::{keep, keep_solved, light, solved_before}; // Released.
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -7,10 +7,10 @@ use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
-use crate::ui::map;
-pub use crate::ui::map::FURTHER; // Released.
 use crate::ui::model::act::Act;
 use crate::ui::model::stories::{is_withheld, running_demonstration, story_params};
+use crate::ui::site::map;
+pub use crate::ui::site::map::FURTHER; // Released.
 use yew::prelude::*;
 
 /// A button for each, which begins a run of it; nothing for a lesson that is all one.

@@ -7,9 +7,9 @@ use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::map::page_link;
 use crate::ui::model::act::Act;
 use crate::ui::model::route::Page;
+use crate::ui::site::map::page_link;
 use std::rc::Rc;
 use yew::prelude::*;
 

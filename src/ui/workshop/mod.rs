@@ -17,7 +17,7 @@ use super::browser::settings::use_prefs;
 use super::browser::sheet::Sheet;
 use super::lab::worker::{Post, Working};
 use super::model::route::LessonRoute;
-use super::shell::Shell;
+use super::site::shell::Shell;
 use crate::i18n::{Lang, Text};
 use crate::session::LinkError;
 use crate::strings::Strings;

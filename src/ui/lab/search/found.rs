@@ -8,9 +8,9 @@ use crate::session::{HuntEnd, HuntFind, HuntReport, HuntStop, Origin, PropertyVi
 use crate::sim::Micros;
 use crate::strings::LabStrings;
 use crate::ui::browser::classroom_url;
-use crate::ui::hand_in::run_address;
 use crate::ui::lab::background::{End, Explored, Way};
 use crate::ui::model::route::LessonRoute;
+use crate::ui::site::hand_in::run_address;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::icons::Sign;
 use yew::prelude::*;

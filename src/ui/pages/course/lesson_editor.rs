@@ -7,10 +7,10 @@ use crate::lessons::{self, Entry};
 use crate::session::Params;
 use crate::strings::LabStrings;
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::map::minutes;
 use crate::ui::model::route::Page;
 use crate::ui::model::stories::{demonstration, is_offered};
 use crate::ui::pages::guides::worksheet::asked;
+use crate::ui::site::map::minutes;
 use yew::prelude::*;
 
 /// What a course chooses of a lesson.

@@ -16,12 +16,12 @@ use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::browser::{enrolment, site_url};
-use crate::ui::hand_in::{HandIn, Run};
-use crate::ui::map::FURTHER;
-use crate::ui::map::{minutes, page_link};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::model::stories::is_offered;
-use crate::ui::progress::solved_before;
+use crate::ui::site::hand_in::{HandIn, Run};
+use crate::ui::site::map::FURTHER;
+use crate::ui::site::map::{minutes, page_link};
+use crate::ui::site::progress::solved_before;
 use student_id::Identity;
 use yew::prelude::*;
 

@@ -8,8 +8,8 @@ use crate::i18n::{Lang, fill};
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::prose::Prose;
 use crate::ui::browser::storage;
-use crate::ui::hand_in::Run;
-use crate::ui::progress::light;
+use crate::ui::site::hand_in::Run;
+use crate::ui::site::progress::light;
 use workshop::{ID, LISTED, Listed};
 use yew::prelude::*;
 

@@ -9,9 +9,9 @@ use crate::session::LinkError;
 use crate::ui::browser::chunks::{self, Chunk};
 use crate::ui::browser::deferred::{Slice, next_task};
 use crate::ui::browser::{enrolment, storage};
-use crate::ui::hand_in::{name, set_name};
-use crate::ui::map::LAST_COURSE;
-use crate::ui::progress::{keep, solved_before};
+use crate::ui::site::hand_in::{name, set_name};
+use crate::ui::site::map::LAST_COURSE;
+use crate::ui::site::progress::{keep, solved_before};
 
 /// The result of importing a file.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]

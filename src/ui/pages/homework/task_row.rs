@@ -4,9 +4,9 @@ use crate::homework::Solved;
 use crate::i18n::Lang;
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::hand_in::{Run, kept_runs};
 use crate::ui::model::route::LessonRoute;
-use crate::ui::progress::light;
+use crate::ui::site::hand_in::{Run, kept_runs};
+use crate::ui::site::progress::light;
 use yew::prelude::*;
 
 /// Where a task is shown.

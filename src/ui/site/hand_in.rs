@@ -1,14 +1,14 @@
 //! The hand-in dialog, which produces the submission that a teacher grades: one line per task.
 
-use super::browser::settings::use_prefs;
-use super::browser::site_url;
-use super::browser::storage;
-use super::model::route::LessonRoute;
 use super::share::CopyField;
-use super::widgets::dialog::Dialog;
 use crate::homework::seat::signed;
 use crate::homework::{Solved, submission};
 use crate::strings::Strings;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::site_url;
+use crate::ui::browser::storage;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::widgets::dialog::Dialog;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -22,8 +22,8 @@ pub fn name() -> String {
 }
 
 /// The name, and in a course with own seeds the ID beside it.
-pub(super) fn signed_name() -> String {
-    super::browser::enrolment::id().map_or_else(name, |id| signed(&name(), &id))
+pub(in crate::ui) fn signed_name() -> String {
+    crate::ui::browser::enrolment::id().map_or_else(name, |id| signed(&name(), &id))
 }
 
 /// Keeps the name. False when the browser refuses.

@@ -1,19 +1,18 @@
 //! The share dialog: the link to this run, and data for comparing another run with it.
 
-use super::browser::classroom_url;
-use super::browser::clipboard;
-pub use super::browser::clipboard::copy; // Released.
-use super::browser::download::save;
-use super::browser::settings::use_prefs;
-use super::model::sharer_note::{CHARS_MAX, clean, encoded};
-use super::widgets::dialog::Dialog;
-use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::session::LinkError;
 use crate::session::export::Format;
 use crate::sim::{Micros, digest_hex};
 use crate::strings::Strings;
 use crate::strings::values;
+use crate::ui::browser::classroom_url;
+use crate::ui::browser::clipboard;
+use crate::ui::browser::download::save;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::sharer_note::{CHARS_MAX, clean, encoded};
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::icons::{Sign, icon};
 use html_escape::encode_double_quoted_attribute as escaped;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;

@@ -1,10 +1,10 @@
 //! The address of a moment as a QR code, for the phones of an audience.
 
-use super::browser::classroom_url;
 use super::share::Shared;
-use super::widgets::dialog::Dialog;
 use crate::strings::Strings;
 use crate::strings::values;
+use crate::ui::browser::classroom_url;
+use crate::ui::widgets::dialog::Dialog;
 use core::fmt::Write as _;
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
     let close = on_close.clone();
     let on_key = move |event: KeyboardEvent| {
         if matches!(
-            super::browser::keyboard::key_name(&event).as_str(),
+            crate::ui::browser::keyboard::key_name(&event).as_str(),
             "q" | "PageDown" | "PageUp"
         ) {
             event.prevent_default();

@@ -1,12 +1,12 @@
 //! The tasks that were solved in this browser: keeping them, and showing that they are.
 
-use super::browser::{enrolment, site_url, storage};
-use super::widgets::icons::{Sign, icon};
 use crate::homework::{Solved, known, read_kept, write_kept};
 use crate::i18n::Lang;
 use crate::session::TaskView;
 use crate::sim::ENGINE_VERSION;
 use crate::strings::{StorageStrings, Strings};
+use crate::ui::browser::{enrolment, site_url, storage};
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// Where a lesson's solved tasks are stored.

@@ -1,10 +1,10 @@
 //! Help: where the controls are, keyboard shortcuts, and a legend of the shapes on the stage.
 
-use super::browser::settings::{Prefs, Settings};
 use super::map::page_links;
-use super::widgets::dialog::Dialog;
 use crate::i18n::{Lang, Text};
 use crate::strings::{MoreStrings, PlayStrings, Strings};
+use crate::ui::browser::settings::{Prefs, Settings};
+use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
 static PAGE: Text = Text::new("In a lesson", "在课程中");

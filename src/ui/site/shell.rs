@@ -1,13 +1,12 @@
 //! The shell around every page: the skip link, the bar, the content and help.
 
 use super::bar::bar;
-use super::browser::chunks::{Chunk, over, use_chunks};
-use super::browser::deferred::Deferred;
-use super::browser::focus::come_to;
-use super::browser::keyboard;
-pub use super::browser::keyboard::is_typing; // Released.
-use super::browser::settings::{Prefs, use_prefs};
 use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::chunks::{Chunk, over, use_chunks};
+use crate::ui::browser::deferred::Deferred;
+use crate::ui::browser::focus::come_to;
+use crate::ui::browser::keyboard;
+use crate::ui::browser::settings::{Prefs, use_prefs};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};

@@ -1,13 +1,13 @@
 //! The one thin bar over every page.
 
-use super::browser::settings::{Prefs, Settings, Theme};
 use super::map::page_links;
-use super::model::route::only_lang;
 use super::shell::Props;
-use super::widgets::dropdown::Dropdown;
-use super::widgets::icons::{Sign, icon};
 use crate::i18n::{Lang, Text};
 use crate::strings::Strings;
+use crate::ui::browser::settings::{Prefs, Settings, Theme};
+use crate::ui::model::route::only_lang;
+use crate::ui::widgets::dropdown::Dropdown;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 static MENU: Text = Text::new("Menu", "菜单");

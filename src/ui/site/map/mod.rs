@@ -2,21 +2,21 @@
 
 mod questions;
 
-use super::browser::chunks::Chunk;
-use super::browser::deferred::Deferred;
 use super::progress::{may_go, solved_before};
-use super::widgets::icons::{Sign, icon};
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::deferred::Deferred;
+use crate::ui::widgets::icons::{Sign, icon};
 
-use super::browser::site_url;
-use super::browser::storage::{self, use_other_tabs};
-use super::model::route::{LessonRoute, Page};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons::{self, Story};
 use crate::session::{About, Stage};
 use crate::strings::values;
 use crate::strings::{HomeStrings, Strings};
+use crate::ui::browser::site_url;
+use crate::ui::browser::storage::{self, use_other_tabs};
+use crate::ui::model::route::{LessonRoute, Page};
 use gloo_events::EventListener;
-pub(super) use questions::question;
+pub(in crate::ui) use questions::question;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -24,12 +24,12 @@ use yew::prelude::*;
 pub static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// The address of the famous failures.
-pub(super) const FAMOUS_ADDRESS: &str = "#/broken/famous";
+pub(in crate::ui) const FAMOUS_ADDRESS: &str = "#/broken/famous";
 /// The address of the home page at its map. Without the `#` it is the map's id, so that the browser goes there by
 /// itself when the address does not change.
 const MAP_ADDRESS: &str = "#/?lessons";
 /// The key under which the course that was opened last is stored.
-pub(super) const LAST_COURSE: &str = "course";
+pub(in crate::ui) const LAST_COURSE: &str = "course";
 
 /// The properties of [`LessonMap`].
 #[derive(PartialEq, Properties)]
@@ -78,7 +78,7 @@ fn has_solved() -> bool {
 }
 
 /// Whether the reader has opened a teacher's course.
-pub(super) fn has_course() -> bool {
+pub(in crate::ui) fn has_course() -> bool {
     storage::get(LAST_COURSE).is_some_and(|query| !query.is_empty())
 }
 
@@ -117,12 +117,12 @@ pub fn page_links(strings: &Strings) -> Html {
 }
 
 /// A lesson's number: its place in the course, from one.
-pub(super) fn number(id: &str) -> String {
+pub(in crate::ui) fn number(id: &str) -> String {
     lessons::position(id).map_or_else(String::new, |place| (place + 1).to_string())
 }
 
 /// Fetches a lesson when the reader points at the way to it.
-pub(super) fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
+pub(in crate::ui) fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
     Callback::from(move |_| {
         [Chunk::Lesson(id), Chunk::Actions]
             .into_iter()
@@ -178,7 +178,7 @@ fn tile(about: &'static About, lang: Lang) -> Html {
 }
 
 /// "11 min".
-pub(super) fn minutes(count: u16, lang: Lang) -> String {
+pub(in crate::ui) fn minutes(count: u16, lang: Lang) -> String {
     fill(Strings::of(lang).minutes, &[&count.to_string()])
 }
 

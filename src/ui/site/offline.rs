@@ -1,11 +1,11 @@
 //! Caching the whole site for offline use. The service worker (`static/offline.js`) does the work and reports its
 //! progress.
 
-use super::browser::chunks::saves_data;
-use super::browser::settings::use_prefs;
-use super::browser::site_url;
 use crate::i18n::fill;
 use crate::strings::StorageStrings;
+use crate::ui::browser::chunks::saves_data;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::site_url;
 use js_sys::{Array, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};

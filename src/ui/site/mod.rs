@@ -1,0 +1,11 @@
+//! What every page has around its content: the bar, the map, help, sharing and handing in.
+
+pub mod bar;
+pub mod hand_in;
+pub mod help;
+pub mod map;
+pub mod offline;
+pub mod progress;
+pub mod qr_code;
+pub mod share;
+pub mod shell;
