@@ -22,6 +22,7 @@ modules! {
 modules! {
     awake { browser::awake::* }
     bar { site::bar::* }
+    branches { stage::timeline::branches::* }
     chunks { browser::chunks::*, wiring::home, wiring::lab, wiring::pages, wiring::panels, wiring::tools }
     code { site::qr_code::* }
     deferred { browser::deferred::* }
@@ -32,9 +33,12 @@ modules! {
     icons { widgets::icons::* }
     live { widgets::live_region::* }
     map { site::map::* }
+    menus { stage::menus::* }
     moment { browser::resume::* }
+    named { stage::terms::* }
     notices { widgets::notices::* }
     offline { site::offline::* }
+    picture { stage::picture::*, browser::download::save }
     place { browser::site_url::* }
     play { browser::animation::* }
     roving { widgets::roving::* }
@@ -44,6 +48,9 @@ modules! {
     shell { site::shell::*, browser::keyboard::is_typing }
     store { browser::storage::* }
     texts { browser::texts::* }
+    timeline { stage::timeline::* }
+    transport { stage::transport::* }
+    violation_card { stage::violation_card::* }
 }
 
 #[cfg(target_arch = "wasm32")]

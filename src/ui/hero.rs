@@ -4,9 +4,9 @@
 use super::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use super::browser::deferred::{Deferred, is_beginning};
 use super::model::route::LessonRoute;
-use super::named::Named;
 use super::site::map::{fetch_ahead, number};
 use super::stage::pick::toggled;
+use super::stage::terms::Named;
 use super::stage::{Painter, Pick, Stage};
 use super::widgets::icons::{Sign, icon};
 use crate::checks::Verdict;

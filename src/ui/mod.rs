@@ -17,8 +17,6 @@ pub mod begin;
 #[cfg(target_arch = "wasm32")]
 mod blank;
 #[cfg(target_arch = "wasm32")]
-pub mod branches;
-#[cfg(target_arch = "wasm32")]
 mod browser;
 #[cfg(target_arch = "wasm32")]
 mod class;
@@ -32,17 +30,11 @@ pub mod keys;
 pub mod lab;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_page;
-#[cfg(target_arch = "wasm32")]
-pub mod menus;
 mod model;
-#[cfg(target_arch = "wasm32")]
-pub mod named;
 #[cfg(target_arch = "wasm32")]
 pub mod pages;
 #[cfg(target_arch = "wasm32")]
 pub mod panels;
-#[cfg(target_arch = "wasm32")]
-pub mod picture;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
 #[cfg(target_arch = "wasm32")]
@@ -51,12 +43,6 @@ mod site;
 pub mod stage;
 #[cfg(target_arch = "wasm32")]
 pub mod stored;
-#[cfg(target_arch = "wasm32")]
-pub mod timeline;
-#[cfg(target_arch = "wasm32")]
-pub mod transport;
-#[cfg(target_arch = "wasm32")]
-pub mod violation_card;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
 #[cfg(target_arch = "wasm32")]

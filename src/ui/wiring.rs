@@ -13,7 +13,7 @@ use super::pages::{self, PAGES, Pages};
 use super::panels::{Panels, story, story_column};
 use super::site::shell;
 use super::stage::gestures;
-use super::timeline;
+use super::stage::timeline;
 use super::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use crate::chunk::Missing;
 

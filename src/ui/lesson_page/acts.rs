@@ -355,10 +355,13 @@ impl LessonPage {
     /// Tells the reader which branch the run is now on.
     pub(super) fn tell_branch(&mut self) {
         let current = self.shown.branches.iter().find(|branch| branch.current);
-        let name = crate::ui::branches::branch_name(self.prefs.strings(), current);
+        let name = crate::ui::stage::timeline::branches::branch_name(self.prefs.strings(), current);
         self.notify(
             Tone::Info,
-            fill(crate::ui::menus::words::BRANCHED.get(self.lang()), &[&name]),
+            fill(
+                crate::ui::stage::menus::words::BRANCHED.get(self.lang()),
+                &[&name],
+            ),
         );
     }
 
@@ -379,7 +382,7 @@ impl LessonPage {
                 .flat_map(|(a, b)| [Input::Cut(*a, *b), Input::Cut(*b, *a)]),
         );
         if cuts.is_empty() {
-            let words = crate::ui::menus::words::NOTHING_CROSSED.get(self.lang());
+            let words = crate::ui::stage::menus::words::NOTHING_CROSSED.get(self.lang());
             self.notify(Tone::Info, words.to_owned());
         } else {
             self.act(ctx, Act::Inject(cuts));

@@ -7,7 +7,7 @@ use crate::session::{MarkKind, PropertyView, Session};
 use crate::sim::Micros;
 use crate::strings::Strings;
 use crate::ui::model::route::LessonRoute;
-use crate::ui::violation_card::Violation;
+use crate::ui::stage::violation_card::Violation;
 use std::rc::Rc;
 
 /// The end of a run that is known to miss an *eventually* property.

@@ -8,7 +8,7 @@ use crate::sim::{MessageId, Micros, RecordId, digest_hex};
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::modes::{Authorship, PLAY_TAB};
-use crate::ui::violation_card::Violation;
+use crate::ui::stage::violation_card::Violation;
 use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::notices::notices;
 use std::cell::{Cell, OnceCell};

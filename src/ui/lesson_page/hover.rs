@@ -3,8 +3,8 @@
 
 use super::{LessonPage, Words};
 use crate::ui::model::act::Thing;
-use crate::ui::named::{Named, named, terms_of};
 use crate::ui::stage::picked;
+use crate::ui::stage::terms::{Named, named, terms_of};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget};
 use yew::AttrValue;

@@ -20,7 +20,7 @@ use crate::ui::model::modes::{Arrival, Event, Modes};
 use crate::ui::model::route::{LessonRoute, asked_story, asks_playground};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::run::cell;
-use crate::ui::timeline::LanesQuery;
+use crate::ui::stage::timeline::LanesQuery;
 use kit::session::Playable;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

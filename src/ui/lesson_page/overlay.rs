@@ -8,16 +8,16 @@ use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::sheet::DEFERRED_STYLE;
-use crate::ui::menus::{
-    LinksPanel, PartitionPanel, Popover, ScheduleDialog, Tool, ask_dialog, menu, things_dialog,
-};
-use crate::ui::picture::pictures;
 use crate::ui::quiz::Quiz;
 use crate::ui::site::hand_in::{HandIn, kept_runs};
 use crate::ui::site::help::help_dialog;
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::qr_code::code_dialog;
 use crate::ui::site::share::share_dialog;
+use crate::ui::stage::menus::{
+    LinksPanel, PartitionPanel, Popover, ScheduleDialog, Tool, ask_dialog, menu, things_dialog,
+};
+use crate::ui::stage::picture::pictures;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -118,7 +118,7 @@ impl LessonPage {
             Tool::Ask => {
                 let named = run.requests().into_iter().map(|choice| {
                     (
-                        crate::ui::menus::model::name(&shown.staging.scene, choice.node),
+                        crate::ui::stage::menus::model::name(&shown.staging.scene, choice.node),
                         choice,
                     )
                 });

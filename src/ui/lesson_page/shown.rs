@@ -10,8 +10,8 @@ use crate::session::{
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
-use crate::ui::menus::{Facts, RoleRef};
-use crate::ui::violation_card::Violation;
+use crate::ui::stage::menus::{Facts, RoleRef};
+use crate::ui::stage::violation_card::Violation;
 use kit::board::Staging;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -8,8 +8,8 @@ use crate::scene::width;
 use crate::session::{BranchInfo, Sort, SpaceTime};
 use crate::sim::Micros;
 use crate::strings::{DiagramStrings, MoreStrings, Strings};
-use crate::ui::branches;
 use crate::ui::stage::px;
+use crate::ui::stage::timeline::branches;
 use std::cell::RefCell;
 use yew::prelude::*;
 

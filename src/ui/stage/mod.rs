@@ -3,12 +3,18 @@
 
 pub(super) mod gestures;
 mod keys;
+pub(super) mod menus;
 mod message;
 mod painter;
 mod parts;
 pub mod pick;
+pub(super) mod picture;
 pub mod shapes;
+pub(super) mod terms;
+pub(super) mod timeline;
 mod tool_bar;
+pub(super) mod transport;
+pub(super) mod violation_card;
 pub mod words;
 
 pub(super) use super::model::stage_tool::StageTool;
@@ -27,7 +33,7 @@ use crate::strings::Strings;
 use crate::ui::browser::animation::is_touch;
 use crate::ui::browser::prose::Prose;
 use crate::ui::browser::size::Watch;
-use crate::ui::named::{Named, Part, legend};
+use crate::ui::stage::terms::{Named, Part, legend};
 use gestures::{GESTURES_SLOT, Press};
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging};
 use std::rc::Rc;

@@ -11,12 +11,12 @@ use crate::session::{EventKind, EventRow, Session};
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::deferred::{Slice, next_task};
+use crate::ui::browser::download;
 use crate::ui::browser::prose::Prose;
 use crate::ui::browser::{python, storage, texts};
 use crate::ui::lesson_page::hosted::{Host, Moment, Opening, first_broken};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::{OpenedRun, cell};
-use crate::ui::picture;
 use ::python::Python;
 use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions};
@@ -362,7 +362,7 @@ impl Controller {
         // The grader reads the assignment from this line.
         let head = format!("# netsplit: {}\n", assignment.id);
         let source = self.source();
-        picture::save(
+        download::save(
             &format!("{}.py", assignment.id),
             &format!("{head}{}", source.strip_prefix(&head).unwrap_or(source)),
         );

@@ -1,13 +1,10 @@
 //! The history strip: a slider over the run so far, with the lanes of its actors, its marks, and its branches.
 
+pub(in crate::ui) mod branches;
 mod lanes;
 
 pub use lanes::LanesQuery;
 
-use super::branches::BranchName;
-use super::browser::settings::use_prefs;
-use super::model::act::Act;
-use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::scene::Stretch;
 use crate::session::{BranchInfo, MarkKind, Status, TimelineMark};
@@ -15,6 +12,10 @@ use crate::sim::{Micros, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::mark_kind;
 use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
+use branches::BranchName;
 use kit::board::{Flag, within};
 use lanes::LanesView;
 use std::cell::RefCell;

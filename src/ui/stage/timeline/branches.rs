@@ -1,11 +1,11 @@
 //! The names of the branches of a run, on the timeline.
 
-use super::browser::settings::use_prefs;
-use super::model::act::Act;
-use super::widgets::icons::{Sign, icon};
 use crate::i18n::fill;
 use crate::session::BranchInfo;
 use crate::strings::Strings;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

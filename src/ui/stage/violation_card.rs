@@ -1,13 +1,13 @@
 //! The violation card: when a property breaks, the stage explains what happened before anything else continues.
 
-use super::model::act::Act;
-use super::widgets::icons::{Sign, icon};
 use crate::checks::{Kind, Verdict};
 use crate::i18n::{Lang, Text, fill};
 use crate::session::PropertyView;
 use crate::session::values::is_named;
 use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
+use crate::ui::model::act::Act;
+use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
 

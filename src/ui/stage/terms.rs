@@ -1,10 +1,10 @@
 //! Connects the prose to the stage: the legend of messages in flight, the stage items that a word refers to, and the
 //! words for each item. All of this comes from the lesson's glossary, which the build ships with the prose.
 
-use super::browser::prose::Prose;
-use super::stage::Pick;
+use super::Pick;
 use crate::scene::{Glyph, Scene, SceneNode, Shape};
 use crate::sim::{MessageId, NodeId};
+use crate::ui::browser::prose::Prose;
 
 /// A line of the legend.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]

@@ -1,14 +1,16 @@
 //! The transport controls: play, pause, step forwards and back, speed, restart, and the run's position.
 
-use super::browser::animation::{SPEED_MILLI_MAX, slider_to_speed, speed_to_slider, speed_words};
-use super::browser::focus::{leave_after_pointer, leave_list_after_pointer};
-use super::browser::settings::use_prefs;
-use super::model::act::Act;
-use super::model::free_play_act::PlayAct;
-use super::widgets::icons::{Sign, icon};
 use crate::i18n::{Lang, fill};
 use crate::session::Status;
 use crate::strings::{PlayStrings, Strings};
+use crate::ui::browser::animation::{
+    SPEED_MILLI_MAX, slider_to_speed, speed_to_slider, speed_words,
+};
+use crate::ui::browser::focus::{leave_after_pointer, leave_list_after_pointer};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::act::Act;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -46,7 +48,7 @@ pub fn play_button(
 
 /// How fast a run is played, in thousandths of real time.
 #[derive(Copy, Clone)]
-pub(super) struct Speeds {
+pub(in crate::ui) struct Speeds {
     /// The steady speed that was chosen; `None` at reading speed.
     pub chosen_milli: Option<u32>,
     /// The lesson's own.
@@ -69,7 +71,7 @@ pub fn transport(
 }
 
 /// Steps, time and speed.
-pub(super) fn steps(
+pub(in crate::ui) fn steps(
     lang: Lang,
     status: &Status,
     speeds: Speeds,
@@ -110,7 +112,11 @@ pub(super) fn steps(
 }
 
 /// What the menu has of it: every speed, and new runs.
-pub(super) fn transport_more(strings: &Strings, speeds: Speeds, on_act: &Callback<Act>) -> Html {
+pub(in crate::ui) fn transport_more(
+    strings: &Strings,
+    speeds: Speeds,
+    on_act: &Callback<Act>,
+) -> Html {
     let button = |sign, name, act| {
         press(
             sign,

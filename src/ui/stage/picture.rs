@@ -7,7 +7,6 @@ use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::Session;
 use crate::strings::{DiagramStrings, Strings};
-pub use crate::ui::browser::download::save; // Released.
 use crate::ui::browser::download::{self, download};
 use crate::ui::stage::px;
 use html_escape::encode_double_quoted_attribute as escaped;
