@@ -1,10 +1,10 @@
 //! The Measure tab with all that it needs: the lesson's experiments, and its words about them.
 
 use super::kept::PerLesson;
+use super::measure_panel::{Bench, Experiments, MeasurePanel};
 use crate::i18n::Lang;
 use crate::ui::browser::chunks;
 use crate::ui::browser::texts;
-use crate::ui::panels::measure::{Bench, Experiments, MeasurePanel};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -5,13 +5,15 @@ pub mod background;
 mod build;
 mod kept;
 mod measure;
-mod room;
+pub(super) mod measure_panel;
+pub(super) mod plot;
 mod search;
 pub(super) mod thread;
+mod view;
 pub(super) mod worker;
 mod worker_pool;
 
-pub use room::Lab;
+pub use view::Lab;
 
 use super::browser::chunks::{self, Chunk};
 use super::browser::prose::Prose;
@@ -37,7 +39,7 @@ pub(in crate::ui) static LAB_SLOT: Slot<LabParts> = Slot::new();
 /// The lab's chunk.
 pub static PARTS: LabParts = LabParts {
     style: DEFERRED_STYLE,
-    panel: room::panel,
+    panel: view::panel,
     listen: worker::listen,
 };
 

@@ -17,9 +17,7 @@ pub mod history;
 pub mod inspector;
 mod inspector_tabs;
 pub(super) mod logs;
-pub mod measure;
 pub mod more;
-pub mod plot;
 pub mod predict;
 mod question;
 mod room;
@@ -62,6 +60,8 @@ pub static PANELS: Panels = Panels {
 };
 
 super::compat::modules! {
+    measure { lab::measure_panel::* }
+    plot { lab::plot::* }
     prose { browser::prose::* }
     tabs { widgets::tabs::* }
 }
