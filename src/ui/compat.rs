@@ -5,6 +5,7 @@ macro_rules! modules {
     ($($name:ident { $($items:tt)* })*) => {$(
         #[doc = concat!("The page's `", stringify!($name), "`.")]
         pub mod $name {
+            #[allow(deprecated)]
             pub use crate::ui::{$($items)*};
         }
     )*};
@@ -44,7 +45,7 @@ modules! {
     roving { widgets::roving::* }
     settings { browser::settings::* }
     share { site::share::*, browser::clipboard::copy }
-    sheet { browser::sheet::* }
+    sheet { browser::sheet::*, compat::renamed::LATER }
     shell { site::shell::*, browser::keyboard::is_typing }
     store { browser::storage::* }
     texts { browser::texts::* }
@@ -58,12 +59,14 @@ pub(super) use modules;
 
 /// The former name of [`deferred`](crate::ui::deferred).
 #[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
 pub mod later {
     pub use crate::ui::deferred::{Slice, begin, end, is_beginning, next_task};
 }
 
 /// The former name of [`violation_card`](mod@crate::ui::violation_card).
 #[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
 pub mod climax {
     use crate::i18n::{self, Lang};
     use crate::strings::Strings;
@@ -84,4 +87,20 @@ pub mod climax {
             .find(|lang| lang.strings().why == strings.why);
         violation_card(Strings::of(lang.unwrap_or_default()), climax, on)
     }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(super) mod renamed {
+    use crate::ui::browser::sheet::DEFERRED_STYLE;
+    use crate::ui::inspector::Describe;
+
+    /// The former name of [`Describe`].
+    #[doc(hidden)]
+    #[deprecated(note = "use `Describe`")]
+    pub type Telling = Describe;
+
+    /// The former name of [`DEFERRED_STYLE`].
+    #[doc(hidden)]
+    #[deprecated(note = "use `DEFERRED_STYLE`")]
+    pub static LATER: &str = DEFERRED_STYLE;
 }

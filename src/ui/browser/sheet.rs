@@ -77,7 +77,3 @@ impl Component for Sheet {
         }
     }
 }
-
-/// The former name of [`DEFERRED_STYLE`].
-#[deprecated(note = "use `DEFERRED_STYLE`")]
-pub static LATER: &str = DEFERRED_STYLE;

@@ -6,13 +6,13 @@ use crate::i18n::Lang;
 use crate::session::Status;
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Slot;
+use crate::ui::inspector::history::{FAULTS_MAX, OPERATIONS_MAX};
+use crate::ui::inspector::logs::StateLogs;
+use crate::ui::inspector::{Describe, Props, Queries};
 use crate::ui::model::act::{EventQuery, Window};
 use crate::ui::model::modes::Event;
 use crate::ui::model::route::Route;
 use crate::ui::model::run::RunCell;
-use crate::ui::panels::history::{FAULTS_MAX, OPERATIONS_MAX};
-use crate::ui::panels::inspector::{Describe, Props, Queries};
-use crate::ui::panels::logs::StateLogs;
 use crate::ui::panels::{PANELS, Panels};
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::sheet::Sheet;
+use crate::ui::inspector::logs::LogsPanel;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::run::OpenedRun;
-use crate::ui::panels::logs::LogsPanel;
 use kit::session::LogReader;
 use yew::prelude::*;
 

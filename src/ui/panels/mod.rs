@@ -3,38 +3,17 @@
 //! A panel takes plain data and emits [`Act`](super::model::act::Act)s. It uses queries for data that it needs only while
 //! open (event rows, a window of the space-time diagram), so closed panels cost nothing during playback.
 
-pub mod chart;
-pub mod checks;
-pub mod code;
 pub(super) mod conditions;
-mod cut;
-pub mod events;
-mod field;
-mod finder;
-mod handles;
-mod handling;
-pub mod history;
-pub mod inspector;
-mod inspector_tabs;
-pub(super) mod logs;
 pub mod more;
 pub mod predict;
 mod question;
-mod room;
-mod seen;
 pub mod setup;
-pub mod spacetime;
-pub mod state;
 pub mod story;
 pub mod story_column;
 mod story_tabs;
 pub mod tasks;
 pub mod tracks;
 pub mod variants;
-pub mod waterfall;
-pub mod why;
-mod wide;
-mod zoom;
 
 use super::browser::sheet::DEFERRED_STYLE;
 use yew::{Html, html};
@@ -60,8 +39,18 @@ pub static PANELS: Panels = Panels {
 };
 
 super::compat::modules! {
+    chart { inspector::chart::* }
+    checks { inspector::checks::* }
+    code { inspector::code::* }
+    events { inspector::events::* }
+    history { inspector::history::* }
+    inspector { inspector::{Describe, Inspector, Props, Queries}, compat::renamed::Telling }
     measure { lab::measure_panel::* }
     plot { lab::plot::* }
     prose { browser::prose::* }
+    spacetime { inspector::spacetime::* }
+    state { inspector::state::* }
     tabs { widgets::tabs::* }
+    waterfall { inspector::waterfall::* }
+    why { inspector::why::* }
 }

@@ -1,12 +1,20 @@
 //! The Space-time tab: a line for each node, time along it, and an arrow for each message (Lamport 1978). A click on
 //! an arrow or a mark asks why. A cut can be drawn across it, and another branch below it.
 
-use super::cut::CutView;
-use super::field::{Drawing, Field};
-use super::handling::{self, Grab, Listeners};
-use super::inspector::Describe;
-use super::room::{self, Room};
-use super::seen;
+mod annotations;
+mod cut;
+mod field;
+mod finder;
+mod gestures;
+mod layout;
+mod toolbar;
+
+use super::Describe;
+use cut::CutView;
+use field::{Drawing, Field};
+use gestures::{Grab, Listeners};
+use layout::Room;
+
 use crate::i18n::Lang;
 use crate::scene::{Axis, Scope};
 use crate::session::{BranchInfo, Crossing, Cut, EventRow, News, Sieve, Sort, SpaceTime};
@@ -132,7 +140,7 @@ impl Component for SpaceTimePanel {
         Self {
             scope: Scope::along(SPAN),
             end: ctx.props().now,
-            width: room::WIDTH,
+            width: layout::WIDTH,
             sieve: Sieve::default(),
             sorts: RefCell::default(),
             other: None,
@@ -198,7 +206,7 @@ impl Component for SpaceTimePanel {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
-            self.listeners = handling::listen(ctx.link(), &self.pane);
+            self.listeners = gestures::listen(ctx.link(), &self.pane);
         }
     }
 
@@ -241,7 +249,7 @@ impl Component for SpaceTimePanel {
                 }
                 { cut_view.as_ref().map(CutView::verdict).unwrap_or_default() }
                 { self.pane(ctx, (lang, height), &fields, &shown, &crossing, cut_view.as_ref()) }
-                { seen::told(lang, &shown) }
+                { annotations::told(lang, &shown) }
                 { cut_view.as_ref().map(|cut| cut.table(&props.on)).unwrap_or_default() }
             </div>
         }
@@ -328,7 +336,7 @@ impl SpaceTimePanel {
         for (diagram, news) in all {
             let Some(mut diagram) = diagram else { continue };
             let is_own = shown.is_empty();
-            seen::keep_sorts(&self.sorts, &diagram);
+            annotations::keep_sorts(&self.sorts, &diagram);
             diagram.sift(&self.sieve);
             let is_wanted = |id| {
                 let is_why = |row: &EventRow| row.id == id;
@@ -382,19 +390,19 @@ impl SpaceTimePanel {
         let name = MoreStrings::of(lang).space_time_name;
         // The handles of a cut would be hidden within an image.
         let role = if cut.is_some() { "group" } else { "img" };
-        let class = classes!("space-time__pane", across.then_some(handling::ACROSS));
+        let class = classes!("space-time__pane", across.then_some(gestures::ACROSS));
         let size = format!("0 0 {} {}", px(self.width), px(height));
         html! {
             <div ref={self.pane.clone()} {class} tabindex="0" role="group" aria-label={DiagramStrings::of(lang).pane}
-                onkeydown={link.batch_callback(|event: KeyboardEvent| handling::key(&event))}
-                onpointerdown={handling::down(&self.grab, across, from)}
-                onpointermove={handling::drag(link, &self.grab, &self.pane, across)}
-                onpointerup={handling::drop(&self.grab)} onpointercancel={handling::drop(&self.grab)}>
+                onkeydown={link.batch_callback(|event: KeyboardEvent| gestures::key(&event))}
+                onpointerdown={gestures::down(&self.grab, across, from)}
+                onpointermove={gestures::drag(link, &self.grab, &self.pane, across)}
+                onpointerup={gestures::drop(&self.grab)} onpointercancel={gestures::drop(&self.grab)}>
                 <svg class="space-time__svg" viewBox={size} {role} aria-label={name}>
-                    { seen::clip(fields) }
-                    { seen::marks(fields, self.width) }
+                    { annotations::clip(fields) }
+                    { annotations::marks(fields, self.width) }
                     { for drawings.iter().map(Drawing::lanes) }
-                    { seen::now(lang, fields, props.now) }
+                    { annotations::now(lang, fields, props.now) }
                     <g clip-path="url(#space-time-clip)">{ for drawings.iter().map(Drawing::drawn) }</g>
                     { self.compared(lang, props, fields) }
                     { for cut.map(CutView::drawn) }
@@ -409,7 +417,7 @@ impl SpaceTimePanel {
             return Html::default();
         };
         let current = current(&props.branches).unwrap_or(0);
-        let names = [current, other].map(|id| seen::branch_name(lang, &props.branches, id));
-        seen::parted(lang, fields, &names, at)
+        let names = [current, other].map(|id| annotations::branch_name(lang, &props.branches, id));
+        annotations::parted(lang, fields, &names, at)
     }
 }

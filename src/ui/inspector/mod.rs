@@ -1,9 +1,19 @@
 //! The inspector, which shows the run's internals. Part of the panels chunk.
 
-use super::inspector_tabs::inspector_tab;
-use super::state::StatePanel;
-use super::why::reasons_card;
-use super::wide::use_wide;
+pub(super) mod chart;
+pub(super) mod checks;
+pub(super) mod code;
+pub(super) mod events;
+pub(super) mod history;
+pub(super) mod logs;
+pub(super) mod spacetime;
+pub(super) mod state;
+mod tabs;
+pub(super) mod waterfall;
+pub(super) mod why;
+mod wide;
+mod zoom;
+
 use crate::checks::Verdict;
 use crate::i18n::Lang;
 use crate::scene::Span;
@@ -15,7 +25,11 @@ use crate::sim::{Micros, NodeId};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::{Act, EventQuery, Window};
 use crate::ui::widgets::tabs::{Tab, Tabs};
+use state::StatePanel;
 use std::rc::Rc;
+use tabs::inspector_tab;
+use why::reasons_card;
+use wide::use_wide;
 use yew::prelude::*;
 
 /// Makes a text of the run, in the reader's language.
@@ -143,7 +157,3 @@ pub fn Inspector(props: &Props) -> Html {
         </aside>
     }
 }
-
-/// The former name of [`Describe`].
-#[deprecated(note = "use `Describe`")]
-pub type Telling = Describe;

@@ -1,15 +1,15 @@
 //! The buttons and fields above the space-time diagram.
 
+use super::annotations;
 use super::finder::Finder;
-use super::inspector::Describe;
-use super::seen;
-use super::spacetime::{Msg, SpaceTimePanel};
+use super::{Msg, SpaceTimePanel};
 use crate::i18n::Lang;
 use crate::session::{Cut, Sort};
 use crate::sim::NodeId;
 use crate::strings::values::event_kind;
 use crate::strings::{DiagramStrings, MoreStrings, Strings};
 use crate::ui::browser::texts;
+use crate::ui::inspector::Describe;
 use crate::ui::stage::picture::{self, Picture};
 use crate::ui::stage::terms::legend;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -102,7 +102,7 @@ impl SpaceTimePanel {
         let options = others.iter().map(|id| {
             html! {
                 <option selected={self.other == Some(*id)}>
-                    { crate::i18n::fill(strings.compare_with, &[&seen::branch_name(lang, branches, *id)]) }
+                    { crate::i18n::fill(strings.compare_with, &[&annotations::branch_name(lang, branches, *id)]) }
                 </option>
             }
         });

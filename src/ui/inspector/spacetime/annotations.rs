@@ -1,8 +1,8 @@
 //! The annotations around the arrows of the space-time diagram (times, the present, the point where branches diverge)
 //! and the note below it.
 
+use super::Shown;
 use super::field::Field;
-use super::spacetime::Shown;
 use crate::i18n::{Lang, fill};
 use crate::scene::width;
 use crate::session::{BranchInfo, Sort, SpaceTime};

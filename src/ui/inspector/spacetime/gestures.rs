@@ -1,6 +1,6 @@
 //! How a reader handles the space-time diagram: wheel, pointer and keys; and how wide it is.
 
-use super::spacetime::{Msg, SpaceTimePanel};
+use super::{Msg, SpaceTimePanel};
 use crate::sim::Micros;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;

@@ -1,10 +1,10 @@
 //! The tabs of the inspector besides the first. They are part of the panels' chunk.
 
+use super::Props;
 use super::checks::checks_panel;
 use super::code::CodePanel;
 use super::events::EventsPanel;
 use super::history::history;
-use super::inspector::Props;
 use super::spacetime::SpaceTimePanel;
 use super::waterfall::WaterfallPanel;
 use crate::i18n::Lang;
