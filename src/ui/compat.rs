@@ -54,8 +54,36 @@ modules! {
     violation_card { stage::violation_card::* }
 }
 
+/// The panels round the stage.
 #[cfg(target_arch = "wasm32")]
-pub(super) use modules;
+pub mod panels {
+    pub use crate::ui::lesson_page::panels_chunk::{PANELS, Panels};
+
+    modules! {
+        chart { inspector::chart::* }
+        checks { inspector::checks::* }
+        code { inspector::code::* }
+        events { inspector::events::* }
+        history { inspector::history::* }
+        inspector { inspector::{Describe, Inspector, Props, Queries}, compat::renamed::Telling }
+        measure { lab::measure_panel::* }
+        more { column::reading::* }
+        plot { lab::plot::* }
+        predict { column::predict::* }
+        prose { browser::prose::* }
+        setup { column::setup::*, widgets::param_field::Field, widgets::param_field::field }
+        spacetime { inspector::spacetime::* }
+        state { inspector::state::* }
+        story { column::story::* }
+        story_column { column::{BUILD_TAB, MEASURE_TAB, Progress, Props, SETUP_TAB, STORY_TAB, StoryColumn, TASKS_TAB, VARIANTS_TAB, parts} }
+        tabs { widgets::tabs::* }
+        tasks { column::tasks::*, site::progress::keep, site::progress::keep_solved, site::progress::light, site::progress::solved_before }
+        tracks { column::tracks::*, site::map::FURTHER }
+        variants { column::variants::* }
+        waterfall { inspector::waterfall::* }
+        why { inspector::why::* }
+    }
+}
 
 /// The former name of [`deferred`](crate::ui::deferred).
 #[cfg(target_arch = "wasm32")]

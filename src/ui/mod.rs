@@ -21,6 +21,8 @@ mod browser;
 #[cfg(target_arch = "wasm32")]
 mod class;
 #[cfg(target_arch = "wasm32")]
+mod column;
+#[cfg(target_arch = "wasm32")]
 pub mod hero;
 #[cfg(target_arch = "wasm32")]
 pub mod home;
@@ -35,8 +37,6 @@ pub mod lesson_page;
 mod model;
 #[cfg(target_arch = "wasm32")]
 pub mod pages;
-#[cfg(target_arch = "wasm32")]
-pub mod panels;
 #[cfg(target_arch = "wasm32")]
 pub mod quiz;
 #[cfg(target_arch = "wasm32")]

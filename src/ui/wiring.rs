@@ -4,13 +4,15 @@
 use super::browser::chunks::{CLASS_CHUNK, Chunk, WORKSHOP_CHUNK};
 use super::browser::sheet::wear;
 use super::class::{self, CLASS, ClassParts};
+use super::column;
+use super::column::story;
 use super::home::{self, HOME, Home};
 use super::lab::{self, LabParts, PARTS, worker};
 use super::lesson_page::actions::{self, ACTIONS, Actions};
 use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
+use super::lesson_page::panels_chunk::Panels;
 use super::pages::{self, PAGES, Pages};
-use super::panels::{Panels, story, story_column};
 use super::site::shell;
 use super::stage::gestures;
 use super::stage::timeline;
@@ -129,14 +131,14 @@ fn fill_tools(parts: &'static Tools) -> &'static Tools {
 
 fn fill_panels(parts: &'static Inside) -> &'static Panels {
     inside::INSIDE_SLOT.fill(parts);
-    story_column::TABS_SLOT.fill(&parts.panels.story);
+    column::TABS_SLOT.fill(&parts.panels.story);
     parts.panels
 }
 
 fn fill_actions(parts: &'static Actions) {
     actions::ACTIONS_SLOT.fill(parts);
     story::CARDS_SLOT.fill(parts.cards);
-    story_column::PROGRESS_SLOT.fill(parts.progress);
+    column::PROGRESS_SLOT.fill(parts.progress);
     timeline::EXTRAS_SLOT.fill(parts.timeline);
     gestures::GESTURES_SLOT.fill(parts.gestures);
 }

@@ -12,11 +12,11 @@ use crate::session::{Advance, Session, Status};
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::chunks::{self, Chunk, Coming, over};
+use crate::ui::column::conditions::ConditionsQuery;
+use crate::ui::column::story::{self, Cards};
+use crate::ui::column::{self, Progress};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
-use crate::ui::panels::conditions::ConditionsQuery;
-use crate::ui::panels::story::{self, Cards};
-use crate::ui::panels::story_column::{self, Progress};
 use crate::ui::stage::gestures::{GESTURES, Gestures};
 use crate::ui::stage::timeline::{self, Extras};
 use crate::ui::stored::RunPage;
@@ -73,7 +73,7 @@ pub(in crate::ui) static ACTIONS_SLOT: Slot<Actions> = Slot::new();
 
 pub static ACTIONS: Actions = Actions {
     cards: &story::CARDS,
-    progress: &story_column::PROGRESS,
+    progress: &column::PROGRESS,
     timeline: &timeline::EXTRAS,
     gestures: &GESTURES,
     run_page: |route| html! { <RunPage {route} /> },

@@ -7,11 +7,11 @@ use super::{Ask, LessonPage, Mode};
 use crate::session::{Drive, Driven};
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Chunk;
+use crate::ui::column::MEASURE_TAB;
+use crate::ui::column::story::Way;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Event, PLAY_TAB, STORY_TAB};
 use crate::ui::model::run::RunCell;
-use crate::ui::panels::story::Way;
-use crate::ui::panels::story_column::MEASURE_TAB;
 use crate::ui::widgets::notices::Tone;
 use yew::prelude::Context;
 

@@ -1,6 +1,7 @@
 //! The page's side of the inspector. Part of the panels chunk.
 
 use super::deadline::Deadline;
+use super::panels_chunk::{PANELS, Panels};
 use super::{LessonPage, Mode};
 use crate::i18n::Lang;
 use crate::session::Status;
@@ -13,7 +14,6 @@ use crate::ui::model::act::{EventQuery, Window};
 use crate::ui::model::modes::Event;
 use crate::ui::model::route::Route;
 use crate::ui::model::run::RunCell;
-use crate::ui::panels::{PANELS, Panels};
 use yew::prelude::*;
 
 /// The exports of the panels chunk.

@@ -8,9 +8,9 @@ use crate::ui::blank::Blank;
 use crate::ui::browser::awake::Awake;
 use crate::ui::browser::prose::{Prose, first_sentence, halves, prose_text};
 use crate::ui::browser::sheet::Sheet;
+use crate::ui::column::predict::standing;
+use crate::ui::column::story::{Showing, sentences};
 use crate::ui::model::act::Act;
-use crate::ui::panels::predict::standing;
-use crate::ui::panels::story::{Showing, sentences};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 

@@ -10,8 +10,8 @@ use crate::session::About;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
+use crate::ui::column::reading::quizzes;
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::panels::more::quizzes;
 use yew::prelude::*;
 
 /// The properties of [`Guide`].

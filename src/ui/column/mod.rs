@@ -1,10 +1,16 @@
 //! The card column: the story, free play, the tasks, the experiments and the reading. Its tabs stand in the bar.
 
-use super::conditions::ConditionsQuery;
-use super::setup::Specs;
-use super::story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
-use super::tracks::{next_track, track_tasks};
-use super::variants::{choices, is_taken};
+pub(super) mod conditions;
+pub(super) mod predict;
+mod question;
+pub(super) mod reading;
+pub(super) mod setup;
+pub(super) mod story;
+pub(super) mod tabs;
+pub(super) mod tasks;
+pub(super) mod tracks;
+pub(super) mod variants;
+
 use crate::homework::course::Part;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::{Params, PredictionView, StoryView, TaskView};
@@ -19,8 +25,13 @@ pub use crate::ui::model::modes::{BUILD_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, READING_TAB};
 use crate::ui::site::progress::keep_solved;
 use crate::ui::widgets::tabs::{Tab, Tabs};
+use conditions::ConditionsQuery;
+use setup::Specs;
 use std::cell::Cell;
 use std::rc::Rc;
+use story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
+use tracks::{next_track, track_tasks};
+use variants::{choices, is_taken};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -198,7 +209,7 @@ pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
 #[hook]
 fn use_solved(props: &Props) {
     let (strings, props) = (use_prefs().strings(), props.clone());
-    let watched = (props.tasks.clone(), super::tasks::counts(&props));
+    let watched = (props.tasks.clone(), tasks::counts(&props));
     use_effect_with(watched, move |(_, own)| {
         // Watching a solution solves nothing.
         if let Some(progress) = PROGRESS_SLOT.get().filter(|_| *own) {

@@ -2,7 +2,7 @@
 
 use super::predict::prediction_card;
 use super::question::question;
-use super::story_column::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
+use super::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons;
 use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};

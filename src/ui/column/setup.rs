@@ -10,7 +10,6 @@ use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use crate::ui::model::stories::{STORY, running_demonstration};
 use crate::ui::widgets::param_field;
-pub use crate::ui::widgets::param_field::{Field, field}; // Released.
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

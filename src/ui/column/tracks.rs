@@ -1,6 +1,6 @@
 //! The short lessons under the roof of one: which of them a run is of, and the way to the others.
 
-use super::story_column::Props;
+use super::Props;
 use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::lessons::stories;
@@ -10,7 +10,6 @@ use crate::ui::browser::chunks;
 use crate::ui::model::act::Act;
 use crate::ui::model::stories::{is_withheld, running_demonstration, story_params};
 use crate::ui::site::map;
-pub use crate::ui::site::map::FURTHER; // Released.
 use yew::prelude::*;
 
 /// A button for each, which begins a run of it; nothing for a lesson that is all one.

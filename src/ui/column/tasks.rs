@@ -1,7 +1,7 @@
 //! The tasks, which the run itself checks.
 
+use super::Props;
 use super::conditions::Conditions;
-use super::story_column::Props;
 use super::tracks::recommended;
 use crate::homework::known;
 use crate::i18n::{Lang, Text, fill};
@@ -18,7 +18,6 @@ use crate::ui::model::route::Page;
 use crate::ui::model::stories;
 use crate::ui::site::map::page_link;
 use crate::ui::site::progress;
-pub use crate::ui::site::progress::{keep, keep_solved, light, solved_before}; // Released.
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The tabs beside the story. They are part of the panels' chunk.
 
-use super::more::more_panel;
+use super::reading::more_panel;
 use super::setup::SetupPanel;
-use super::story_column::{BUILD_TAB, MEASURE_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB};
 use super::tasks::TasksPanel;
 use super::tracks::track_tasks;
 use super::variants::{self, variants_panel};
+use super::{BUILD_TAB, MEASURE_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB};
 use crate::i18n::fill;
 use crate::session::asked_rule;
 use crate::ui::browser::settings::Prefs;
@@ -14,7 +14,7 @@ use crate::ui::model::act::Act;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.
-pub(super) fn story_tab(prefs: &Prefs, props: &Props, selected: &str) -> Html {
+pub fn story_tab(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     html! { <>{ sections(prefs, props) }{ content(prefs, props, selected) }</> }
 }
 
