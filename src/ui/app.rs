@@ -7,7 +7,7 @@ use super::browser::resume;
 use super::browser::settings::{Prefs, Settings, use_prefs};
 use super::browser::site_url;
 use super::home::HOME_SLOT;
-use super::lesson_page::actions::ACTIONS_SLOT;
+use super::lesson_page::actions_chunk::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays};
 use super::model::route::{LessonRoute, Page, Route, only_lang};
 use super::pages::PageLoader;

@@ -32,6 +32,7 @@ modules! {
     hand_in { site::hand_in::* }
     help { site::help::* }
     icons { widgets::icons::* }
+    keys { lesson_page::keys::*, browser::focus::leave_after_pointer, browser::focus::leave_list_after_pointer }
     live { widgets::live_region::* }
     map { site::map::* }
     menus { stage::menus::* }
@@ -42,12 +43,14 @@ modules! {
     picture { stage::picture::*, browser::download::save }
     place { browser::site_url::* }
     play { browser::animation::* }
+    quiz { lesson_page::quiz::* }
     roving { widgets::roving::* }
     settings { browser::settings::* }
     share { site::share::*, browser::clipboard::copy }
     sheet { browser::sheet::*, compat::renamed::LATER }
     shell { site::shell::*, browser::keyboard::is_typing }
     store { browser::storage::* }
+    stored { lesson_page::replay_loader::* }
     texts { browser::texts::* }
     timeline { stage::timeline::* }
     transport { stage::transport::* }

@@ -15,8 +15,6 @@ pub mod app;
 #[cfg(target_arch = "wasm32")]
 pub mod begin;
 #[cfg(target_arch = "wasm32")]
-mod blank;
-#[cfg(target_arch = "wasm32")]
 mod browser;
 #[cfg(target_arch = "wasm32")]
 mod class;
@@ -29,8 +27,6 @@ pub mod home;
 #[cfg(target_arch = "wasm32")]
 mod inspector;
 #[cfg(target_arch = "wasm32")]
-pub mod keys;
-#[cfg(target_arch = "wasm32")]
 pub mod lab;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_page;
@@ -38,13 +34,9 @@ mod model;
 #[cfg(target_arch = "wasm32")]
 pub mod pages;
 #[cfg(target_arch = "wasm32")]
-pub mod quiz;
-#[cfg(target_arch = "wasm32")]
 mod site;
 #[cfg(target_arch = "wasm32")]
 pub mod stage;
-#[cfg(target_arch = "wasm32")]
-pub mod stored;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
 #[cfg(target_arch = "wasm32")]

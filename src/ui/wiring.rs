@@ -8,7 +8,7 @@ use super::column;
 use super::column::story;
 use super::home::{self, HOME, Home};
 use super::lab::{self, LabParts, PARTS, worker};
-use super::lesson_page::actions::{self, ACTIONS, Actions};
+use super::lesson_page::actions_chunk::{self, ACTIONS, Actions};
 use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
 use super::lesson_page::panels_chunk::Panels;
@@ -136,7 +136,7 @@ fn fill_panels(parts: &'static Inside) -> &'static Panels {
 }
 
 fn fill_actions(parts: &'static Actions) {
-    actions::ACTIONS_SLOT.fill(parts);
+    actions_chunk::ACTIONS_SLOT.fill(parts);
     story::CARDS_SLOT.fill(parts.cards);
     column::PROGRESS_SLOT.fill(parts.progress);
     timeline::EXTRAS_SLOT.fill(parts.timeline);

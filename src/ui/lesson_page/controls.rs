@@ -1,6 +1,6 @@
 //! The controls round the stage: the picker and the menu in the bar, the history strip, and the dock.
 
-use super::actions::ACTIONS_SLOT;
+use super::actions_chunk::ACTIONS_SLOT;
 use super::inside::INSIDE_SLOT;
 use super::{Ask, LessonPage, Mode, Msg, Words};
 use crate::checks::Verdict;

@@ -1,8 +1,8 @@
 //! The page while the story drives the run: what *Continue* does, and when it stops.
 
-use super::acts::fetch;
 use super::overlay::TOOLS_SLOT;
 use super::playback::Motion;
+use super::update::fetch;
 use super::{Ask, LessonPage, Mode};
 use crate::session::{Drive, Driven};
 use crate::sim::Micros;

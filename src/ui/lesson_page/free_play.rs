@@ -1,8 +1,8 @@
 //! The learner's run: its tools, what the last act caused, and the questions that are offered. Part of the chunk
 //! `actions`.
 
-use super::acts::fetch;
 use super::playback::Motion;
+use super::update::fetch;
 use super::{LessonPage, Msg, Open};
 use crate::i18n::Lang;
 use crate::scene::Vital;

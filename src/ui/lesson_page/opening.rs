@@ -1,6 +1,6 @@
 //! Initialising a lesson page: its settings and its run.
 
-use super::actions::ACTIONS_SLOT;
+use super::actions_chunk::ACTIONS_SLOT;
 use super::deadline::Deadline;
 use super::{LessonPage, Links, Mode, Msg, Props, Words, sharing};
 use crate::homework::course::Part;

@@ -1,5 +1,6 @@
 //! The page's overlays: menus, toolbar dialogs, and the share and hand-in dialogs. Part of the tools chunk.
 
+use super::quiz::Quiz;
 use super::{LessonPage, Open, Words};
 use crate::session::export::export;
 use crate::session::{Session, repairs};
@@ -8,7 +9,6 @@ use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::sheet::DEFERRED_STYLE;
-use crate::ui::quiz::Quiz;
 use crate::ui::site::hand_in::{HandIn, kept_runs};
 use crate::ui::site::help::help_dialog;
 use crate::ui::site::progress::solved_before;

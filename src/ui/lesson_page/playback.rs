@@ -1,6 +1,6 @@
 //! Playing a run: one frame after the other, and how often the page is drawn meanwhile.
 
-use super::actions::ACTIONS_SLOT;
+use super::actions_chunk::ACTIONS_SLOT;
 use super::{LessonPage, Mode, Msg};
 use crate::session::Advance;
 use crate::sim::Micros;

@@ -1,10 +1,10 @@
 //! Presenter mode: what the audience sees besides the stage, and the lecturer's controls. Part of the tools chunk.
 
-use super::acts::NO_OPTION;
+use super::blank::Blank;
+use super::update::NO_OPTION;
 use super::{LessonPage, Mode, STORY_TAB, Words};
 use crate::i18n::fill;
 use crate::session::PredictionView;
-use crate::ui::blank::Blank;
 use crate::ui::browser::awake::Awake;
 use crate::ui::browser::prose::{Prose, first_sentence, halves, prose_text};
 use crate::ui::browser::sheet::Sheet;

@@ -1,6 +1,6 @@
 //! The page's view data: plain data taken from the run and held in `Rc`, so that panels can detect changes cheaply.
 
-use super::actions::ACTIONS_SLOT;
+use super::actions_chunk::ACTIONS_SLOT;
 use super::{LessonPage, Mode};
 use crate::scene::{Scene, Vital};
 use crate::session::{

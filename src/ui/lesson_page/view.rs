@@ -1,6 +1,6 @@
 //! How the page is composed.
 
-use super::actions::ACTIONS_SLOT;
+use super::actions_chunk::ACTIONS_SLOT;
 use super::controls::panels_coming;
 use super::hover::{thing_of, word_of};
 use super::inside::INSIDE_SLOT;

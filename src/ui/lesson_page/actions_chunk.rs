@@ -3,9 +3,10 @@
 //! A lesson opens with a run that plays by itself, which needs none of this. So the first load goes without, and the
 //! chunk is fetched while the page is being built. Every other way into a lesson waits for it.
 
-use super::acts::fetch;
 use super::free_play;
 use super::opening::{self, Opened};
+use super::replay_loader::RunPage;
+use super::update::fetch;
 use super::{LessonPage, Msg, Props};
 use crate::i18n::Lang;
 use crate::session::{Advance, Session, Status};
@@ -19,7 +20,6 @@ use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::stage::gestures::{GESTURES, Gestures};
 use crate::ui::stage::timeline::{self, Extras};
-use crate::ui::stored::RunPage;
 use kit::board::Staging;
 use kit::session::Playable;
 use yew::prelude::*;

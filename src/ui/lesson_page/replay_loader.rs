@@ -2,16 +2,16 @@
 //!
 //! A link can ask for seconds of work, so its run is replayed in slices, and the reader can stop.
 
-use super::browser::deferred::{Slice, next_task};
-use super::browser::resume;
-use super::browser::settings::use_prefs;
-use super::browser::texts;
-use super::lesson_page::LessonPage;
-use super::model::route::LessonRoute;
-use super::model::run::{OpenedRun, cell};
-use super::site::shell::Shell;
+use super::LessonPage;
 use crate::sim::Micros;
 use crate::ui::browser::chunks;
+use crate::ui::browser::deferred::{Slice, next_task};
+use crate::ui::browser::resume;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::texts;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::model::run::{OpenedRun, cell};
+use crate::ui::site::shell::Shell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The blank screen of presenter mode. A clicker's button for it sends `.` or B, as slides expect.
 
-use super::browser::keyboard::key_name;
-use super::browser::settings::use_prefs;
-use super::model::act::Act;
+use crate::ui::browser::keyboard::key_name;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::act::Act;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};

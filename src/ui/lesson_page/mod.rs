@@ -1,7 +1,7 @@
 //! The lesson page: owns the run, passes plain data to the panels and handles their requests.
 
-pub(super) mod actions;
-mod acts;
+pub(super) mod actions_chunk;
+mod blank;
 mod contrast;
 mod controls;
 mod deadline;
@@ -11,6 +11,7 @@ mod free_play;
 pub(super) mod hosted;
 mod hover;
 pub(super) mod inside;
+pub(super) mod keys;
 mod logs;
 mod news;
 mod opening;
@@ -24,9 +25,12 @@ mod playground;
 mod playground_panel;
 pub(super) mod prepared;
 mod presenter;
+pub(super) mod quiz;
+pub(super) mod replay_loader;
 mod sharing;
 mod shown;
 mod state;
+mod update;
 mod view;
 
 use super::browser::animation::is_medium;
@@ -37,7 +41,7 @@ use super::browser::storage;
 use super::column::STORY_TAB;
 use super::column::conditions::ConditionsQuery;
 use super::inspector::Queries;
-use super::keys;
+
 use super::model::act::{Act, Thing};
 use super::model::free_play_act::PlayAct;
 use super::model::modes::{Mode, Modes};
@@ -52,7 +56,7 @@ use crate::i18n::Lang;
 use crate::scene::{Chart, Stretch};
 use crate::sim::{Input, NodeId};
 pub use crate::ui::browser::focus::{bring, come_to};
-use actions::ACTIONS_SLOT;
+use actions_chunk::ACTIONS_SLOT;
 use free_play::FreePlay;
 pub use opening::autoplays;
 pub use overlay::{TOOLS, Tools};

@@ -1,11 +1,11 @@
 //! Questions for a class, one for each common mistake: everyone votes, talks to a neighbour, and votes again before
 //! the answer is shown (peer instruction).
 
-use super::browser::prose::{Prose, halves, prose_text};
-use super::widgets::dialog::Dialog;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Section;
 use crate::strings::Strings;
+use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
 /// The properties of [`Quiz`].
@@ -74,7 +74,7 @@ pub fn Quiz(props: &Props) -> Html {
     let on_key = {
         let (place, close) = (place.clone(), props.on_close.clone());
         move |event: KeyboardEvent| {
-            match super::browser::keyboard::key_name(&event).as_str() {
+            match crate::ui::browser::keyboard::key_name(&event).as_str() {
                 "PageDown" | "ArrowRight" => place.set(place.onward(count)),
                 "PageUp" | "ArrowLeft" => place.set(place.back()),
                 "m" => close.emit(()),

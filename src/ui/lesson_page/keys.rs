@@ -1,13 +1,12 @@
 //! The keys of the lesson page: space, page up and down, left, right, `.`, `i`, `p`, `q`, `m` and `u`, those of the tools,
 //! and the letters or numbers of a question's options. (`?` is the shell's.)
 
-use super::browser::focus::BY_POINTER;
-pub use super::browser::focus::{leave_after_pointer, leave_list_after_pointer}; // Released.
-use super::browser::keyboard::is_typing;
-use super::browser::keyboard::key_name;
-use super::model::act::Act;
-use super::model::free_play_act::PlayAct;
-use super::model::stage_tool::StageTool;
+use crate::ui::browser::focus::BY_POINTER;
+use crate::ui::browser::keyboard::is_typing;
+use crate::ui::browser::keyboard::key_name;
+use crate::ui::model::act::Act;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::stage_tool::StageTool;
 use gloo_events::EventListener;
 use gloo_events::EventListenerOptions;
 use wasm_bindgen::JsCast;
@@ -26,7 +25,7 @@ pub fn listen(on_key: Callback<Act>) -> Option<Listener> {
 }
 
 /// The same with the keys of free play.
-pub(super) fn listen_with_tools(
+pub(in crate::ui) fn listen_with_tools(
     on_key: Callback<Act>,
     on_play: Callback<PlayAct>,
 ) -> Option<Listener> {
