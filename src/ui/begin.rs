@@ -10,11 +10,11 @@ use super::browser::resume;
 use super::browser::settings::Settings;
 use super::browser::site_url;
 use super::browser::texts;
-use super::home::FIRST;
 use super::lesson_page::autoplays;
 pub use super::lesson_page::prepared::living; // Released.
 use super::lesson_page::prepared::prepare;
 use super::model::route::Route;
+use super::pages::home::FIRST;
 use crate::session::Session;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;

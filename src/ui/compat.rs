@@ -31,6 +31,8 @@ modules! {
     dropdown { widgets::dropdown::* }
     hand_in { site::hand_in::* }
     help { site::help::* }
+    hero { pages::hero::* }
+    home { pages::home::* }
     icons { widgets::icons::* }
     keys { lesson_page::keys::*, browser::focus::leave_after_pointer, browser::focus::leave_list_after_pointer }
     live { widgets::live_region::* }

@@ -17,13 +17,7 @@ pub mod begin;
 #[cfg(target_arch = "wasm32")]
 mod browser;
 #[cfg(target_arch = "wasm32")]
-mod class;
-#[cfg(target_arch = "wasm32")]
 mod column;
-#[cfg(target_arch = "wasm32")]
-pub mod hero;
-#[cfg(target_arch = "wasm32")]
-pub mod home;
 #[cfg(target_arch = "wasm32")]
 mod inspector;
 #[cfg(target_arch = "wasm32")]
@@ -41,8 +35,6 @@ pub mod stage;
 mod widgets;
 #[cfg(target_arch = "wasm32")]
 mod wiring;
-#[cfg(target_arch = "wasm32")]
-mod workshop;
 
 /// Mounts the page on the document body, replacing its contents. In a worker thread, which has no document, runs the
 /// lab instead.

@@ -3,20 +3,20 @@
 
 use super::browser::chunks::{CLASS_CHUNK, Chunk, WORKSHOP_CHUNK};
 use super::browser::sheet::wear;
-use super::class::{self, CLASS, ClassParts};
 use super::column;
 use super::column::story;
-use super::home::{self, HOME, Home};
 use super::lab::{self, LabParts, PARTS, worker};
 use super::lesson_page::actions_chunk::{self, ACTIONS, Actions};
 use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
 use super::lesson_page::panels_chunk::Panels;
+use super::pages::class::{self, CLASS, ClassParts};
+use super::pages::home::{self, HOME, Home};
+use super::pages::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use super::pages::{self, PAGES, Pages};
 use super::site::shell;
 use super::stage::gestures;
 use super::stage::timeline;
-use super::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use crate::chunk::Missing;
 
 kit::chunk! {

@@ -18,7 +18,7 @@ use crate::workshop;
 
 pub use offline::is_fetched_ahead;
 
-/// The lesson shown on the home page; matches `FIRST` in `src/ui/home.rs`.
+/// The lesson shown on the home page; matches `FIRST` in `src/ui/pages/home.rs`.
 const HOME: &str = "retry";
 /// The service worker.
 pub const OFFLINE: &str = "offline.js";

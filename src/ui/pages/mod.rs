@@ -2,15 +2,19 @@
 //! so that it does not delay a first visit.
 
 mod broken_variants;
+pub(super) mod class;
 mod compare;
 mod course;
 mod famous_failures;
 mod fold;
 mod guides;
+pub(super) mod hero;
 mod history;
+pub(super) mod home;
 mod homework;
 mod lesson_prose;
 mod loader;
+pub(super) mod workshop;
 
 pub use broken_variants::{Breaks, Case, case};
 pub use loader::{PageLoader, Props};

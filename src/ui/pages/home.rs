@@ -1,21 +1,21 @@
 //! The home page: a run to break, the lesson map, and a few famous failures. It is a separate chunk so that a visit to
 //! a lesson need not wait for it.
 
-use super::browser::chunks::{self, Chunk, use_chunks};
-use super::browser::deferred::Deferred;
 use super::hero::Hero;
-use super::model::route::LessonRoute;
-use super::site::map::{FAMOUS_ADDRESS, LessonMap};
-use super::site::offline::KeepOffline;
-use super::site::shell::Shell;
 use crate::i18n::Lang;
 use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{HomeStrings, Strings};
 use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::chunks::{self, Chunk, use_chunks};
+use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap};
+use crate::ui::site::offline::KeepOffline;
+use crate::ui::site::shell::Shell;
 use yew::prelude::*;
 
-const STYLE: &str = include_str!("../../static/home.css");
+const STYLE: &str = include_str!("../../../static/home.css");
 
 /// The lesson to begin with, which the first screen shows.
 pub const FIRST: &str = "retry";

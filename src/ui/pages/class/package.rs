@@ -117,16 +117,22 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
         "lang": syllabus.course.lang.unwrap_or(lang).tag(),
     });
     for (file, text) in [
-        (LAUNCH, include_str!("../../../static/scorm/launch.html")),
+        (LAUNCH, include_str!("../../../../static/scorm/launch.html")),
         (
             "launch.css",
-            include_str!("../../../static/scorm/launch.css"),
+            include_str!("../../../../static/scorm/launch.css"),
         ),
-        ("launch.js", include_str!("../../../static/scorm/launch.js")),
-        ("ledger.js", include_str!("../../../static/scorm/ledger.js")),
+        (
+            "launch.js",
+            include_str!("../../../../static/scorm/launch.js"),
+        ),
+        (
+            "ledger.js",
+            include_str!("../../../../static/scorm/ledger.js"),
+        ),
         (
             "progress.js",
-            include_str!("../../../static/scorm/progress.js"),
+            include_str!("../../../../static/scorm/progress.js"),
         ),
         ("course.json", &course.to_string()),
     ] {

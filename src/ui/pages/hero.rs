@@ -1,14 +1,6 @@
 //! The first screen of the home page: a real run of the retry lesson without an idempotency key. The visitor loses
 //! the reply to a payment, and sees the customer charged twice.
 
-use super::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
-use super::browser::deferred::{Deferred, is_beginning};
-use super::model::route::LessonRoute;
-use super::site::map::{fetch_ahead, number};
-use super::stage::pick::toggled;
-use super::stage::terms::Named;
-use super::stage::{Painter, Pick, Stage};
-use super::widgets::icons::{Sign, icon};
 use crate::checks::Verdict;
 use crate::i18n::{Lang, fill};
 use crate::lessons::Opening;
@@ -16,6 +8,14 @@ use crate::scene::SceneMessage;
 use crate::session::Session;
 use crate::sim::{Input, Micros};
 use crate::strings::HomeStrings;
+use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
+use crate::ui::browser::deferred::{Deferred, is_beginning};
+use crate::ui::model::route::LessonRoute;
+use crate::ui::site::map::{fetch_ahead, number};
+use crate::ui::stage::pick::toggled;
+use crate::ui::stage::terms::Named;
+use crate::ui::stage::{Painter, Pick, Stage};
+use crate::ui::widgets::icons::{Sign, icon};
 use kit::board::{Card, Staging};
 use std::rc::Rc;
 use web_sys::HtmlElement;

@@ -13,22 +13,22 @@ mod view;
 mod work;
 mod worker_pool;
 
-use super::browser::settings::use_prefs;
-use super::browser::sheet::Sheet;
-use super::lab::worker::{Post, Working};
-use super::model::route::LessonRoute;
-use super::site::shell::Shell;
 use crate::i18n::{Lang, Text};
 use crate::session::LinkError;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
 use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::lab::worker::{Post, Working};
+use crate::ui::model::route::LessonRoute;
+use crate::ui::site::shell::Shell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use workshop::{Assignment, CodeLink};
 use yew::prelude::*;
 
-const STYLE: &str = include_str!("../../../static/workshop.css");
+const STYLE: &str = include_str!("../../../../static/workshop.css");
 
 static TITLE: Text = Text::new("Workshop", "编程工坊");
 
@@ -99,7 +99,7 @@ fn name_page(assignment: Option<&Assignment>, lang: Lang) {
     });
     let title = format!("{own}{} · {}", TITLE.get(lang), Strings::of(lang).site_name);
     spawn_local(async move {
-        super::browser::deferred::next_task().await;
+        crate::ui::browser::deferred::next_task().await;
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&title);
         }
