@@ -23,8 +23,9 @@ modules! {
 modules! {
     awake { browser::awake::* }
     bar { site::bar::* }
+    begin { startup::*, lesson_page::prepared::living }
     branches { stage::timeline::branches::* }
-    chunks { browser::chunks::*, wiring::home, wiring::lab, wiring::pages, wiring::panels, wiring::tools }
+    chunks { browser::chunks::*, wiring::{home, lab, pages, panels, tools} }
     code { site::qr_code::* }
     deferred { browser::deferred::* }
     dialog { widgets::dialog::* }
@@ -34,7 +35,7 @@ modules! {
     hero { pages::hero::* }
     home { pages::home::* }
     icons { widgets::icons::* }
-    keys { lesson_page::keys::*, browser::focus::leave_after_pointer, browser::focus::leave_list_after_pointer }
+    keys { lesson_page::keys::*, browser::focus::{leave_after_pointer, leave_list_after_pointer} }
     live { widgets::live_region::* }
     map { site::map::* }
     menus { stage::menus::* }
@@ -76,13 +77,16 @@ pub mod panels {
         plot { lab::plot::* }
         predict { column::predict::* }
         prose { browser::prose::* }
-        setup { column::setup::*, widgets::param_field::Field, widgets::param_field::field }
+        setup { column::setup::*, widgets::param_field::{Field, field} }
         spacetime { inspector::spacetime::* }
         state { inspector::state::* }
         story { column::story::* }
-        story_column { column::{BUILD_TAB, MEASURE_TAB, Progress, Props, SETUP_TAB, STORY_TAB, StoryColumn, TASKS_TAB, VARIANTS_TAB, parts} }
+        story_column {
+            column::{BUILD_TAB, MEASURE_TAB, SETUP_TAB, STORY_TAB, TASKS_TAB, VARIANTS_TAB},
+            column::{Progress, Props, StoryColumn, parts},
+        }
         tabs { widgets::tabs::* }
-        tasks { column::tasks::*, site::progress::keep, site::progress::keep_solved, site::progress::light, site::progress::solved_before }
+        tasks { column::tasks::*, site::progress::{keep, keep_solved, light, solved_before} }
         tracks { column::tracks::*, site::map::FURTHER }
         variants { column::variants::* }
         waterfall { inspector::waterfall::* }

@@ -2,7 +2,7 @@
 //!
 //! [`app::App`] routes between the home page and a lesson. The lesson page owns the run; panels take plain data and
 //! emit an [`act::Act`] for each of the reader's actions, so each panel can be mounted and tested in isolation.
-//! Routes and actions are plain data too, and compile natively.
+//! Routes and actions are plain data too, and compile natively. The folders are layers: see ARCHITECTURE.md.
 
 mod compat;
 
@@ -12,8 +12,6 @@ pub use compat::*;
 // macro.
 #[cfg(target_arch = "wasm32")]
 pub mod app;
-#[cfg(target_arch = "wasm32")]
-pub mod begin;
 #[cfg(target_arch = "wasm32")]
 mod browser;
 #[cfg(target_arch = "wasm32")]
@@ -32,6 +30,8 @@ mod site;
 #[cfg(target_arch = "wasm32")]
 pub mod stage;
 #[cfg(target_arch = "wasm32")]
+mod startup;
+#[cfg(target_arch = "wasm32")]
 mod widgets;
 #[cfg(target_arch = "wasm32")]
 mod wiring;
@@ -43,5 +43,5 @@ pub fn start() {
     if web_sys::window().is_none() {
         return lab::work();
     }
-    begin::begin();
+    startup::begin();
 }

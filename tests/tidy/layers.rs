@@ -99,16 +99,43 @@ const IN_SESSION: [(&str, &[&str]); 15] = [
     ),
 ];
 
-const UNLISTED: &str = "each folder and top file of session has a row in IN_SESSION, or its arrows \
-    would go unchecked";
-const REEXPORT: &str = "within session an item is imported from the file that defines it: the \
-    re-exports of session/mod.rs would hide a cycle";
+/// The folders of `ui`. Each may name the earlier ones.
+const IN_UI: [&str; 10] = [
+    "model",
+    "browser",
+    "widgets",
+    "site",
+    "stage",
+    "lab",
+    "inspector",
+    "column",
+    "lesson_page",
+    "pages",
+];
+/// The loose files of `ui`. They stand above all folders, and may name each other.
+const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
+/// It may name anything, and nothing may name it.
+const UI_COMPAT: &str = "src/ui/compat.rs";
+const UI: &str = "src/ui/";
+/// The files that name a later layer, each for the sake of a released item.
+const UPWARD: [(&str, &str); 2] = [
+    // `Chunk::fetch` works without `ui::start`.
+    ("src/ui/browser/chunks.rs", "wiring"),
+    // `ui::lab::pages`.
+    ("src/ui/lab/mod.rs", "pages"),
+];
+
+const UNLISTED: &str = "each folder and top file of session and ui has a row in IN_SESSION, IN_UI \
+    or UI_TOP, or its arrows would go unchecked";
+const REEXPORT: &str = "within session and ui an item is imported from the folder that defines it: \
+    the re-exports of their mod.rs would hide a cycle";
+const UNUSED: &str = "this file no longer names that layer: remove it from UPWARD";
 const ARROW: &str = "arrows between folders point down only, so that each can be read, built and \
     tested without what stands above it";
 const PLAIN: &str = "scene is plain data for drawing: it may name sim's plain types, not worlds \
     or protocols, so that any lesson can be drawn by the same code";
-const BROWSER: &str = "only src/ui and src/main.rs may name the browser, so that everything else \
-    builds and is tested natively";
+const BROWSER: &str = "only src/ui, apart from model/, and src/main.rs may name the browser, so \
+    that everything else builds and is tested natively";
 const TERMINAL: &str = "only src/cli may name what reads arguments and draws progress, so that \
     everything else builds for the page";
 
@@ -150,7 +177,8 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
         found: format!("`{word}`"),
         rule,
     };
-    let is_page = folder == Some("ui") || source.path == "src/main.rs";
+    let is_page = folder == Some("ui") && !source.path.starts_with("src/ui/model/")
+        || source.path == "src/main.rs";
     for (at, word) in source.words() {
         let is_browser = BROWSER_CRATES.contains(&word) || word.starts_with("gloo_");
         if is_browser && !is_page {
@@ -172,26 +200,59 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
             }
         }
     }
-    let within = session_breaches(source).into_iter();
+    let within = session_breaches(source)
+        .into_iter()
+        .chain(ui_breaches(source));
     all.extend(within.map(|(at, word, rule)| breach(at, word, rule)));
     all
 }
 
-/// The arrows within `session` that point up or through its re-exports, as (where, the name, the rule).
-fn session_breaches<'a>(source: &'a Source) -> Vec<(usize, &'a str, &'static str)> {
-    let inside = source.path.strip_prefix(SESSION);
+/// Where a rule is broken, the name that breaks it, and the rule.
+type Found<'a> = (usize, &'a str, &'static str);
+
+fn session_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
+    let row = |name: &str| IN_SESSION.iter().find(|(known, _)| *known == name);
+    breaches_within(source, SESSION, |name| Some(row(name)?.1.to_vec()))
+}
+
+fn ui_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
+    if source.path == UI_COMPAT {
+        return Vec::new();
+    }
+    let may_name = |name: &str| match IN_UI.iter().position(|known| *known == name) {
+        Some(place) => Some(IN_UI[..place].to_vec()),
+        None => UI_TOP
+            .contains(&name)
+            .then(|| [&IN_UI[..], &UI_TOP].concat()),
+    };
+    let mut found = breaches_within(source, UI, may_name);
+    for (_, layer) in UPWARD.iter().filter(|(path, _)| *path == source.path) {
+        let before = found.len();
+        found.retain(|(_, name, _)| name != layer);
+        found.extend((found.len() == before).then_some((0, *layer, UNUSED)));
+    }
+    found
+}
+
+/// The arrows within a folder that point up or through its re-exports. `may_name` knows its layers.
+fn breaches_within<'a>(
+    source: &'a Source,
+    folder: &str,
+    may_name: impl Fn(&str) -> Option<Vec<&'static str>>,
+) -> Vec<Found<'a>> {
+    let inside = source.path.strip_prefix(folder);
     let Some(inside) = inside.filter(|inside| *inside != "mod.rs") else {
         return Vec::new();
     };
+    let root = folder.rsplit('/').nth(1).unwrap_or_default();
     let own = inside.split(['/', '.']).next().unwrap_or(inside);
-    let row = |name: &str| IN_SESSION.iter().find(|(known, _)| *known == name);
-    let Some((_, may)) = row(own) else {
+    let Some(may) = may_name(own) else {
         return vec![(0, own, UNLISTED)];
     };
     let code = &source.code;
     let mut named = Vec::new();
     for (at, word) in source.words() {
-        let end = if word == "session" && !code[..at].ends_with("super::") {
+        let end = if word == root && !code[..at].ends_with("super::") {
             // `api::session` is a file, not the top.
             (!code[..at].ends_with("api::")).then_some(at + word.len())
         } else if word == "super" && !code[..at].ends_with("super::") {
@@ -206,7 +267,7 @@ fn session_breaches<'a>(source: &'a Source) -> Vec<(usize, &'a str, &'static str
             named.extend(code[end..].starts_with("::*").then_some((end, "*")));
         }
     }
-    let judged = |(at, name): (usize, &'a str)| match row(name) {
+    let judged = |(at, name): (usize, &'a str)| match may_name(name) {
         None => Some((at, name, REEXPORT)),
         Some(_) => (name != own && !may.contains(&name)).then_some((at, name, ARROW)),
     };
@@ -410,6 +471,21 @@ mod tests {
             &[],
         );
         check("script.rs", "#[cfg(test)] mod tests { use super::*; }", &[]);
+    }
+
+    #[test]
+    fn a_folder_of_the_page_names_only_earlier_ones() {
+        let check = |file: &str, text, expect: &[_]| check(&format!("{UI}{file}"), text, expect);
+        check("stage/a.rs", "use crate::ui::{site::A, stage::B};", &[]);
+        check("app.rs", "use super::{pages::A, wiring::B};", &[]);
+        check("stage/a.rs", "use crate::ui::lab::A;", &[(1, "lab", ARROW)]);
+        check("stage/mod.rs", "use super::app::A;", &[(1, "app", ARROW)]);
+        let old = "use crate::ui::store;";
+        check("stage/a.rs", old, &[(1, "store", REEXPORT)]);
+        check("loose.rs", "", &[(1, "loose", UNLISTED)]);
+        check("model/a.rs", "use yew::A;", &[(1, "yew", BROWSER)]);
+        check("lab/mod.rs", "use crate::ui::pages::A;", &[]);
+        check("lab/mod.rs", "", &[(1, "pages", UNUSED)]);
     }
 
     #[test]

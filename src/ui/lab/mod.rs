@@ -102,6 +102,7 @@ impl Props {
 }
 
 /// The former place of [`crate::ui::pages`].
+#[doc(hidden)]
 pub mod pages {
     pub use crate::ui::pages::{Breaks, Case, PAGES, Pages, case};
 }

@@ -290,7 +290,8 @@ fn way(find: ExploreFind) -> Way {
     }
 }
 
-/// Grades the submissions, fetching each lesson when a run first needs it.
+/// Grades the submissions, fetching each lesson when a run first needs it. The page grades in the chunk `class`
+/// instead, but [`Task::Grade`] is released.
 async fn mark(rows: &[Row], lang: &str) {
     let lang = Lang::from_tag(lang).unwrap_or_default();
     let (mut grades, mut pulse) = (Vec::new(), Pulse::new());

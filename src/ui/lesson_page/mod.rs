@@ -41,7 +41,6 @@ use super::browser::storage;
 use super::column::STORY_TAB;
 use super::column::conditions::ConditionsQuery;
 use super::inspector::Queries;
-
 use super::model::act::{Act, Thing};
 use super::model::free_play_act::PlayAct;
 use super::model::modes::{Mode, Modes};

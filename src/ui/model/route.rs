@@ -86,7 +86,7 @@ pub struct LessonRoute {
     pub run: Option<String>,
     /// The sharer's note on the run, as returned by [`super::sharer_note::encoded`].
     pub said: Option<String>,
-    /// A stored run to open; see [`crate::ui::lesson_page::replay_loader`]. A run goes before it.
+    /// A stored run to open, by its name. A run goes before it.
     pub show: Option<String>,
     /// The task to open: the run begins as it asks.
     pub task: Option<String>,

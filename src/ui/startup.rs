@@ -11,7 +11,6 @@ use super::browser::settings::Settings;
 use super::browser::site_url;
 use super::browser::texts;
 use super::lesson_page::autoplays;
-pub use super::lesson_page::prepared::living; // Released.
 use super::lesson_page::prepared::prepare;
 use super::model::route::Route;
 use super::pages::home::FIRST;
