@@ -14,7 +14,6 @@ use super::lesson_page::autoplays;
 use super::lesson_page::prepared::prepare;
 use super::model::route::Route;
 use super::pages::home::FIRST;
-use crate::session::Session;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;

@@ -4,7 +4,9 @@ use super::*;
 use crate::session::{Drive, Driven};
 use crate::sim::{Input, Micros, NodeFault, NodeId};
 use crate::ui::model::route::LessonRoute;
+use crate::ui::model::run::{RunCell, cell};
 use proptest::prelude::*;
+use std::rc::Rc;
 
 #[derive(Copy, Clone, Debug)]
 enum Press {
