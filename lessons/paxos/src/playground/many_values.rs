@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, What};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
-use kit::{ask, given};
+use kit::{ask, given, is_awake};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -45,22 +45,24 @@ pub fn playground() -> Playground<Paxos> {
         Do(|_| Some(Input::Partition(vec![vec![S1], vec![S2, S3]]))),
         WaitMs(215),
     ];
-    let restart = [
-        Do(|_| Some(Input::node(S3, NodeFault::Crash))),
+    let comeback = [
+        // The press is offered only while its writes can follow.
+        Do(|world| {
+            let can_write = [C1, C2].iter().all(|client| is_awake(world, *client));
+            can_write.then(|| Input::node(S3, NodeFault::Crash))
+        }),
         WaitMs(15),
         Do(|_| Some(Input::node(S3, NodeFault::Restart))),
         WaitMs(5),
         Do(|_| Some(Input::Heal(S1, S3))),
         Do(|_| Some(Input::Heal(S3, S1))),
         WaitMs(5),
-    ];
-    let writes = [
         Do(|_| Some(write(C1, 1))),
         WaitMs(45),
         Do(|_| Some(write(C2, 2))),
         WaitMs(45),
     ];
-    // Long enough for S1 to repeat a command, if the writes come first.
+    // Long enough for S1 to repeat a command.
     Playground::new(disk, Micros::from_ms(100), outcome, explain)
         .asks(Text::new(
             "What stops an old leader that comes back?",
@@ -68,12 +70,11 @@ pub fn playground() -> Playground<Paxos> {
         ))
         .start(scene, &start)
         .suggest(
-            Text::new("Restart S3, reconnect to S1", "重启 S3 并连通 S1"),
-            &restart,
-        )
-        .suggest(
-            Text::new("Write through both leaders", "向两个领导者各写一次"),
-            &writes,
+            Text::new(
+                "Restart and reconnect S3; both leaders write",
+                "重启并连通 S3，两个领导者各写一次",
+            ),
+            &comeback,
         )
 }
 
