@@ -39,8 +39,8 @@ tables! {
     go_to: "Go to this moment", "回到这一刻";
     idle: "Nothing more happens by itself. Send a request, use a tool, or repair a fault.", "现在不会自行发生任何事。请发一个请求、使用工具，或修复故障。";
     still_true: "Still true:", "仍然成立：";
-    broken: "No longer true:", "不再成立：";
-    not_promised: "This run cannot promise:", "这次运行无法保证：";
+    broken: "Broken guarantee:", "保证被打破：";
+    not_promised: "Not guaranteed here:", "这次运行无法保证：";
     guess: "Guess, if you like: {0}", "愿意的话，猜一猜：{0}";
     undo: "Undo", "撤销";
     repair_all: "Repair everything", "全部修复";

@@ -134,7 +134,7 @@ fn books(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     if slot.disk.charges > asked {
         charges.push(Piece::Bad(say!(lang, "a double charge", "重复扣款")));
     } else if service.is_some_and(|service| service.duplicates > 0) {
-        charges.push(Piece::Good(say!(lang, "none twice", "没有重复扣款")));
+        charges.push(Piece::Good(say!(lang, "no duplicate", "没有重复扣款")));
     }
     vec![
         Fact::new("keys", lang.pick("keys", "键"), keys).on_disk(),
@@ -267,7 +267,7 @@ fn errand(
     let breaker = breaker(client, lang);
     let wants = lang.pick("wants to", "要办的事");
     let Some(op) = client.ops.first() else {
-        let idle = || Fact::words("wish", wants, lang.pick("nothing now", "暂时没有"));
+        let idle = || Fact::words("wish", wants, lang.pick("do nothing now", "暂时没有"));
         let mut facts = vec![handed_over(world, id, lang).unwrap_or_else(idle), breaker];
         if is_open(client) {
             let why = lang.pick("too many failures", "失败太多");
