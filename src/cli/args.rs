@@ -132,8 +132,8 @@ pub(super) struct Choices {
     /// The number of servers.
     #[arg(long, value_name = "N")]
     pub nodes: Option<String>,
-    /// The name of a broken variant. `fuzz` uses the lesson's parameters for that variant. With `all`,
-    /// `fuzz` tests every variant in turn.
+    /// The name of a broken variant. `fuzz` also applies the settings under which it is expected to
+    /// fail. With `all`, `fuzz` tests every variant in turn.
     #[arg(long, value_name = "NAME")]
     pub variant: Option<String>,
     /// A parameter of the lesson. Can be given several times.
@@ -356,8 +356,8 @@ pub(super) struct GradeArgs {
     /// `TASK`, `LESSON/TASK`, `workshop/ASSIGNMENT` or its title.
     ///
     /// The result is CSV on standard output: name, task, solved (yes or no), why, steps of the run,
-    /// faults used (with counts), digest of the shared moment. A submission that cannot be graded gets a
-    /// row with the reason. A file with nothing to grade is named on standard error, and the exit status
+    /// faults used (with counts), hash of the run at the moment that the link shows. A submission that
+    /// cannot be graded gets a row with the reason. A file with nothing to grade is named on standard error, and the exit status
     /// is then 2. If it is unclear whose some work is, no marks are printed, and the exit status is 2 too.
     #[arg(value_name = "SUBMISSIONS", required = true)]
     pub files: Vec<PathBuf>,
@@ -392,7 +392,7 @@ pub(super) struct GradeArgs {
     /// The grade for solving all tasks, where the gradebook does not say it. With `--marks` it adds the column `grade`.
     #[arg(long, value_name = "GRADE", value_parser = super::marks::parse_maximum)]
     pub max: Option<f64>,
-    /// Give points for the site's own runs too.
+    /// Give points also for runs that the site provides: its solutions, stories and playgrounds.
     #[arg(long)]
     pub count_site_runs: bool,
     /// The seeds on which programs are checked, including A but not B.
@@ -468,8 +468,8 @@ JSON, objects one after another or in an array:
   {"process": 0, "type": "ok", "f": "cas", "value": [1, 2]}
 Or one record for each operation, with the times of its call and return:
   {"client": 1, "op": "get", "key": "a", "call": 30, "output": "x", "return": 40}
-Fields that are not read are named. If one may decide the verdict, the history is refused until
---field says what it is.
+A warning lists the fields that were not read. If one may decide the verdict, the history is refused
+until --field says what it is.
 
 The models, the f that each supports, and the meaning of value:
   register      read (what was read, null for nothing), write

@@ -62,7 +62,7 @@ const NODES: &[Line] = &[
     ),
     (
         "1.15s disk S5 lies",
-        "a crash undoes all later writes; also loses or tears (the next write), sound",
+        "a crash loses all writes from now on; other faults: loses, tears; repair: sound",
         "磁盘谎称已写入，一崩溃就没了；也可写 loses 或 tears（下一次写入），以及 sound",
     ),
     (
