@@ -115,7 +115,9 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
     };
     let chunks = plan::chunks(&plan::pieces(&script)?, has_variables);
     let all: Vec<_> = chunks.iter().collect();
-    run::on_all_cores(&all, |(chunk, pieces)| join(tree, &work, chunk, pieces))?;
+    run::with_progress("chunks joined", &all, |(chunk, pieces)| {
+        join(tree, &work, chunk, pieces)
+    })?;
     let mut bindgen = tree.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--keep-lld-exports", "--no-typescript"]);
     bindgen
@@ -230,8 +232,7 @@ fn join(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Result<(), 
         .arg("-g")
         .arg("-o")
         .arg(work.join(format!("{chunk}.wasm")));
-    // The tool knows fewer name subsections than the linker writes; those it skips matter only to debuggers.
-    run::stream_but(&mut merge, |line| line.contains("unknown name subsection"))
+    run::quietly(&mut merge)
 }
 
 /// Makes wasm files small, as many at once as there are cores.
@@ -244,7 +245,7 @@ fn shrink(
         "Smaller wasm",
         "wasm-opt shrinks the page and its chunks, several at once (a minute)",
     );
-    run::on_all_cores(files, |(name, how)| {
+    run::with_progress("files shrunk", files, |(name, how)| {
         optimise(tree, &work.join(format!("{name}.wasm")), how)
     })
 }
@@ -252,7 +253,7 @@ fn shrink(
 /// Makes one wasm file small, in place.
 pub fn optimise(tree: &Tree, file: &Path, how: &[&str]) -> Result<(), String> {
     let mut opt = setup::wasm_opt(tree);
-    run::stream(opt.args(FEATURES).args(how).arg(file).arg("-o").arg(file))
+    run::quietly(opt.args(FEATURES).args(how).arg(file).arg("-o").arg(file))
 }
 
 /// Writes the chunks to `dist` under content-hashed names, then the page that references them.

@@ -41,7 +41,7 @@ fn bound(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), String> {
         // The feature of the tests in the browser, so that both use one build of the library.
         false => ("debug", ["--features", "yew/test"]),
     };
-    let mut cargo = tree.command("cargo");
+    let mut cargo = tree.without_clippy("cargo");
     cargo.args([
         "build",
         "--package",

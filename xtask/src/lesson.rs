@@ -30,9 +30,9 @@ const QUESTIONS: &str = "src/ui/site/map/questions.rs";
 
 /// What a checkout needs to build the site and to run the end-to-end tests.
 #[rustfmt::skip]
-const SOURCES: [&str; 18] = [
+const SOURCES: [&str; 19] = [
     ".cargo", "Cargo.lock", "Cargo.toml", "Trunk.toml", "benches", "build.rs", "crates", "docs", "examples", "index.html",
-    "lessons", "package-lock.json", "package.json", "press", "src", "static", "tests", "xtask",
+    "lessons", "package-lock.json", "package.json", "patches", "press", "src", "static", "tests", "xtask",
 ];
 
 /// A lesson's records and the tests that write them, in order: the second reads the first. They are not copied, since

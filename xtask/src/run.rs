@@ -56,6 +56,34 @@ pub fn stream(command: &mut Command) -> Result<(), String> {
     }
 }
 
+/// Runs one of many similar commands. Its words and its output are shown only if it fails.
+pub fn quietly(command: &mut Command) -> Result<(), String> {
+    let mut output = String::new();
+    match lines(command, &mut |line| output.extend(["\n", line])) {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(format!("`{}` failed:{output}", shown(command))),
+        Err(error) => Err(format!("`{}` could not start: {error}", shown(command))),
+    }
+}
+
+/// Like [`on_all_cores`], and says how many of the `things` are done, at most ten times.
+pub fn with_progress<T: Sync>(
+    things: &str,
+    items: &[T],
+    work: impl Fn(&T) -> Result<(), String> + Sync,
+) -> Result<(), String> {
+    let (done, all) = (AtomicUsize::new(0), items.len());
+    let _heartbeat = Heartbeat::start(things);
+    on_all_cores(items, |item| {
+        work(item)?;
+        let done = done.fetch_add(1, Ordering::Relaxed) + 1;
+        if done * 10 / all > (done - 1) * 10 / all {
+            tell(&format!("    {done} of {all} {things}"));
+        }
+        Ok(())
+    })
+}
+
 /// Starts a command that goes on until it is stopped, with its output on the screen.
 pub fn start(command: &mut Command) -> Result<Child, String> {
     let shown = shown(command);
@@ -220,6 +248,13 @@ mod tests {
         let missing = || Command::new("netsplit-no-such-program");
         assert!(stream(&mut missing()).is_err());
         assert_eq!(ask(&mut missing()), None);
+    }
+
+    #[test]
+    fn a_quiet_command_shows_its_output_if_it_fails() {
+        assert_eq!(quietly(&mut cargo("--version")), Ok(()));
+        let problem = quietly(&mut cargo("--no-such-option")).expect_err("it fails");
+        assert!(problem.contains("failed:\n"), "{problem}");
     }
 
     #[test]

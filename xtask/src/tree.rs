@@ -96,6 +96,14 @@ impl Tree {
         command
     }
 
+    /// A command that compiles with plain rustc, whatever the shell has exported. Cargo keeps clippy's output apart,
+    /// and `serve` and the tests share one build for wasm.
+    pub fn without_clippy(&self, program: &str) -> Command {
+        let mut command = self.command(program);
+        command.env_remove("RUSTC_WORKSPACE_WRAPPER");
+        command
+    }
+
     /// A program of an npm package. Node is given its script, since Windows does not start the shims of npm.
     pub fn npm_tool(&self, script: &str) -> Command {
         let mut node = self.command("node");

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use super::report::Outcome;
-use super::{Depth, lints, native, tally};
+use super::{Depth, native, tally};
 use crate::chunks::told;
 use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need, browser};
@@ -15,7 +15,7 @@ use crate::{bundle, run};
 
 /// The tests of wasm-bindgen-test.
 pub fn components(tree: &Tree, depth: Depth) -> Outcome {
-    tally::of(cargo_test(tree).args(["--", "--skip", "bench::"])).without_skips(depth)
+    tally::of(in_browser(tree).args(["--", "--skip", "bench::"])).without_skips(depth)
 }
 
 /// Runs the benchmarks of the browser, built as the site is; they print their numbers.
@@ -32,16 +32,12 @@ pub fn bench(tree: &Tree) -> Result<(), String> {
         "--nocapture",
         "bench::",
     ];
-    run::stream(in_browser(tree, tree.command("cargo")).args(arguments))
-}
-
-/// The command that compiles, lints and runs the tests of wasm-bindgen-test.
-pub fn cargo_test(tree: &Tree) -> Command {
-    in_browser(tree, lints::with_clippy(tree, "cargo"))
+    run::stream(in_browser(tree).args(arguments))
 }
 
 /// `cargo test` for wasm, in headless Chromium.
-fn in_browser(tree: &Tree, mut cargo: Command) -> Command {
+fn in_browser(tree: &Tree) -> Command {
+    let mut cargo = tree.without_clippy("cargo");
     browser::tell(tree, &mut cargo);
     cargo.env(
         "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
@@ -93,7 +89,7 @@ pub fn webkit(tree: &Tree, depth: Depth) -> Outcome {
 /// Has trunk build the site into `dist`, from the library that the tests in the browser use, and runs the brief
 /// end-to-end tests on it.
 fn on_trunks_build(tree: &Tree, dist: &Path) -> Outcome {
-    let mut trunk = lints::with_clippy(tree, "trunk");
+    let mut trunk = tree.without_clippy("trunk");
     let made = fs::create_dir_all(dist).map_err(|error| told(dist, &error));
     let built = made.and_then(|()| run::stream(trunk.args(["build", "--dist"]).arg(dist)));
     Outcome::from(built)

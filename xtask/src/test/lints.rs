@@ -1,9 +1,10 @@
 //! The stages that read the code without running it.
 
+use crate::chunks::PAGE;
 use std::process::Command;
 
 use super::report::Outcome;
-use super::{Depth, browser, native};
+use super::{Depth, native};
 use crate::run;
 use crate::setup::{self, toolchain::TARGET};
 use crate::site;
@@ -45,17 +46,16 @@ pub fn native(tree: &Tree, depth: Depth) -> Outcome {
         .and_then(|| warnings(&mut rewriter, depth))
 }
 
-/// Compiles the page and its tests. The page as it is split compiles other lines than the page in one piece.
+/// Lints the page and its tests. The page as it is split compiles other lines than the page in one piece.
 pub fn wasm(tree: &Tree, depth: Depth) -> Outcome {
-    let whole = warnings(browser::cargo_test(tree).arg("--no-run"), depth);
-    if depth == Depth::Brief {
-        return whole;
-    }
-    let mut split = tree.command("cargo");
-    split.args(["clippy", "--target", TARGET, "--no-deps"]);
-    // Only these two have such lines.
-    split.args(["--package", "netsplit", "--package", "netsplit-kit"]);
-    whole.and_then(|| warnings(split.args(["--features", "split"]), depth))
+    let of = |what: &[&str]| {
+        let mut clippy = tree.command("cargo");
+        clippy.args(["clippy", "--target", TARGET, "--no-deps"]);
+        // Only these two have lines for wasm alone.
+        clippy.args(["--package", "netsplit", "--package", "netsplit-kit"]);
+        warnings(clippy.args(what), depth)
+    };
+    of(&["--lib", "--bin", PAGE, "--test", "web"]).and_then(|| of(&["--features", "split"]))
 }
 
 /// ESLint and `tsc --checkJs`. Their versions are pinned, so what they find always fails.

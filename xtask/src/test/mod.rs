@@ -75,13 +75,13 @@ const STAGES: [Stage; 10] = {
         Stage {
             name: "tests in the browser",
             lane: Lane::Beside(2),
-            needs: always(&[Wasm, Lints, Chrome, Driver, Bindgen]),
+            needs: always(&[Wasm, Chrome, Driver, Bindgen]),
             run: browser::components,
         },
         Stage {
             name: "lints for wasm",
             lane: Lane::Beside(2),
-            needs: always(&[Wasm, Lints]),
+            needs: (&[Wasm, Lints], None),
             run: lints::wasm,
         },
         Stage {
@@ -107,7 +107,7 @@ const STAGES: [Stage; 10] = {
             lane: Lane::Front,
             needs: (
                 &[Npm, Chrome, Shell, Firefox, Workshop],
-                Some(&[Wasm, Lints, Npm, Chrome, Trunk, Bindgen, Workshop]),
+                Some(&[Wasm, Npm, Chrome, Trunk, Bindgen, Workshop]),
             ),
             run: browser::end_to_end,
         },
@@ -214,7 +214,7 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
         left_out.push(format!("the stages {}", absent.join(", ")));
     }
     if depth == Depth::Brief && has("lints") {
-        left_out.push("the lints of benchmarks, and of the page as it is split".into());
+        left_out.push("the lints of benchmarks".into());
     }
     if depth == Depth::Brief && has("tests") {
         left_out.push("most seeds or cases of each long sweep in which something must hold".into());
@@ -271,7 +271,12 @@ mod tests {
             left_out(&chosen(&Stages::All, depth).expect("they are there"), depth).join("; ")
         };
         assert_eq!(said(Depth::Strict), "");
-        for part in ["the stages build, WebKit", "lints", "seeds", "end-to-end"] {
+        for part in [
+            "the stages lints for wasm, build, WebKit",
+            "benchmarks",
+            "seeds",
+            "end-to-end",
+        ] {
             assert!(said(Depth::Brief).contains(part), "{part}");
         }
     }
