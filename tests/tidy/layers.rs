@@ -62,13 +62,12 @@ const BELOW_THE_FACES: &[&str] = &[
 ];
 
 /// The folders and top files of `session`, each with those that it may name.
-const IN_SESSION: [(&str, &[&str]); 15] = [
+const IN_SESSION: [(&str, &[&str]); 14] = [
     ("script", &[]),
     ("describe", &[]),
     ("lesson", &[]),
     ("measurement", &["lesson"]),
     ("api", &["script", "lesson"]),
-    ("values", &["lesson", "api"]),
     ("world", &["script", "lesson", "api"]),
     ("view", &["describe", "lesson", "api", "world"]),
     ("run", &["script", "lesson", "api", "world", "view"]),

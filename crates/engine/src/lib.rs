@@ -49,6 +49,7 @@
 
 mod check;
 pub mod checks;
+mod compat;
 pub mod explore;
 pub mod i18n;
 #[doc(hidden)]

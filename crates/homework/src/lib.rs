@@ -6,6 +6,7 @@ mod bounds;
 pub mod check;
 pub mod code;
 mod columns;
+mod compat;
 pub mod course;
 pub mod file;
 mod grade;
@@ -21,8 +22,10 @@ pub mod scorm;
 pub mod seat;
 pub mod syllabus;
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use compat::{read, warning};
 pub use grade::{COLUMNS, Grade, grade};
-pub use inbox::{read, warning};
 pub use rows::Row;
 
 /// A task that was solved.

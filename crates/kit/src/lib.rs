@@ -9,6 +9,7 @@
 #[doc(hidden)]
 pub mod board;
 pub mod chunk;
+mod compat;
 pub mod entry;
 mod parts;
 pub mod register;

@@ -1,6 +1,8 @@
 //! What the tests of lessons share. [`lesson_tests!`] defines the tests that every lesson passes; the rest helps with a
 //! lesson's own.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod compat;
 mod lack;
 mod plans;
 #[cfg(not(target_arch = "wasm32"))]

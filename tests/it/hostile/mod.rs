@@ -123,6 +123,7 @@ fn fuzz_scripts() {
 /// or `None` if the file was refused.
 fn graded(bytes: &[u8], worst: &mut Worst) -> Option<usize> {
     let grades: Vec<_> = worst.time(|| {
+        #[allow(deprecated)]
         let rows = homework::read("file", bytes, Lang::En).ok()?;
         let grade = |row| homework::grade(row, lessons::find, Lang::En);
         Some(rows.iter().map(grade).collect())

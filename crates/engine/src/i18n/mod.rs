@@ -1,9 +1,10 @@
 //! Languages: which there are, and text that exists in all of them.
 
-mod released;
-
+#[doc(hidden)]
 #[allow(deprecated)]
-pub use released::{DiagramStrings, HistoryStrings, HomeStrings, LabStrings, MoreStrings, Strings};
+pub use crate::compat::{
+    DiagramStrings, HistoryStrings, HomeStrings, LabStrings, MoreStrings, Strings,
+};
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;

@@ -4,9 +4,7 @@
 //! breaks something before that stays in this run. Nothing moves by itself for a reader who prefers reduced motion.
 
 use super::Opening;
-use crate::scene::Scene;
 use crate::session::{Params, Session};
-use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeId, Payload, Schedule};
 
 /// The seed of the run.
@@ -19,31 +17,7 @@ const ASKS_EVERY_MS: u64 = 4_000;
 /// How many different values a client of a living run writes. Each takes a schedule, and so a few characters of a link.
 const WRITES: u64 = 12;
 
-/// A moment of a run.
-#[deprecated(note = "take the scene of `first_run`")]
-pub struct Glimpse {
-    /// The scene to show.
-    pub scene: Scene,
-    /// The nodes that partitions are made of.
-    pub servers: Vec<NodeId>,
-    /// When.
-    pub at: Micros,
-}
-
-/// The picture of a lesson at its snapshot time; `None` if it cannot be opened with its defaults.
-#[deprecated(note = "take the scene of `first_run`")]
-#[allow(deprecated)]
-pub fn glimpse(entry: &Opening, lang: Lang) -> Option<Glimpse> {
-    let run = first_run(entry)?;
-    let servers = run.nodes().into_iter().filter(|(_, _, server)| *server);
-    Some(Glimpse {
-        servers: servers.map(|(id, ..)| id).collect(),
-        scene: run.scene(Micros::ZERO, lang),
-        at: run.status().now,
-    })
-}
-
-/// Runs a lesson to that moment; `None` if it cannot be opened with its defaults.
+/// Runs a lesson to its snapshot time; `None` if it cannot be opened with its defaults.
 pub fn first_run(entry: &Opening) -> Option<Box<dyn Session>> {
     let (mut run, _) = asked_run(entry, entry.first_params(), SEED)?;
     run.advance(entry.snapshot_at.1, STEPS_MAX);

@@ -3,9 +3,10 @@
 mod building;
 mod glimpse;
 
-pub use building::{SEED, proof, proof_with, task_of};
+#[doc(hidden)]
 #[allow(deprecated)]
-pub use glimpse::{Glimpse, glimpse};
+pub use crate::compat::{Glimpse, glimpse};
+pub use building::{SEED, proof, proof_with, task_of};
 pub use glimpse::{first_run, living_run, living_run_with};
 
 use crate::session::experiment::Experiment;

@@ -4,7 +4,6 @@ mod area;
 mod backdrop;
 mod chart;
 mod decimal;
-mod labels;
 mod layout;
 mod logs;
 mod lost;
@@ -18,12 +17,13 @@ mod waterfall;
 mod way;
 mod zone;
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::labels::{ARC_GAP, CELL, Label, Says, is_crowded, labels, reasons};
 pub use area::{Area, width};
 pub use backdrop::{Align, Bar, Mark, on_circle};
 pub use chart::{Chart, ChartBar, ChartLine, ChartPlot, Stroke};
 pub use decimal::decimal;
-#[allow(deprecated)]
-pub use labels::{ARC_GAP, CELL, Label, Says, is_crowded, labels, reasons};
 pub use layout::{Point, ring, round, row};
 pub use logs::{LogCell, LogRow};
 pub use lost::lay_apart;

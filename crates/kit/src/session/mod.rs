@@ -31,11 +31,12 @@ pub mod playground;
 mod run;
 pub mod script;
 mod search;
-pub mod values;
 mod view;
 pub mod words;
 mod world;
 
+#[doc(hidden)]
+pub use crate::compat::values;
 pub use api::history::{Moment, Operation, Outcome};
 pub use api::limits::{LinkError, STEPS_MAX};
 pub use api::session::Session;

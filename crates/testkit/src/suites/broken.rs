@@ -2,6 +2,12 @@
 //! lesson says, what is found can be made small, and what is stored shows it.
 
 use crate::Tested;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::{
+    every_correct_protocol_holds_for_a_share_of_the_seeds,
+    the_correct_protocol_holds_where_its_variants_break,
+};
 use crate::seeds::{first_caught, runs};
 use engine::checks::{Kind, Verdict};
 use kit::entry::{BeginHunt, Entry};
@@ -110,14 +116,4 @@ pub fn what_is_stored_breaks_what_is_listed(entry: &Tested) {
         assert!(is_broken(run.as_ref(), one.property), "{name}");
         assert_eq!(run.seed(), one.seed, "{name}");
     }
-}
-
-#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
-pub fn the_correct_protocol_holds_where_its_variants_break(entry: &Tested) {
-    super::correct::the_correct_protocol_holds_in_every_setting(entry);
-}
-
-#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
-pub fn every_correct_protocol_holds_for_a_share_of_the_seeds(entry: &Tested) {
-    super::correct::the_correct_protocol_holds_in_every_setting(entry);
 }

@@ -1,6 +1,9 @@
 //! The rules that learners build: the right lines get on, and each mistake is caught by the search that the page
 //! makes.
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::the_right_lines_hold;
 use crate::seeds::runs;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;
@@ -56,11 +59,6 @@ pub fn a_lesson_with_several_variants_has_a_rule_to_build(entry: &Tested) {
         "{}",
         entry.about.id
     );
-}
-
-#[deprecated(note = "part of `correct::the_correct_protocol_holds_in_every_setting`")]
-pub fn the_right_lines_hold(entry: &Tested) {
-    super::correct::the_correct_protocol_holds_in_every_setting(entry);
 }
 
 /// A rule that held is also handed in: the page lets clients ask until its task is solved.

@@ -1,6 +1,10 @@
 //! Every story by *Continue* alone: that it comes to its end, and that what it speaks of can be followed.
 
-use crate::Tested;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::{
+    continue_alone_leads_through_every_story, messages_take_their_time_on_the_stage,
+};
 use crate::seeds::share;
 use engine::sim::Micros;
 use kit::entry::Entry;
@@ -111,11 +115,6 @@ pub(super) fn walk(id: &str, run: &mut dyn Session, mut look: impl FnMut(&dyn Se
     watched
 }
 
-#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
-pub fn continue_alone_leads_through_every_story(entry: &Tested) {
-    super::stage::every_story_can_be_followed_and_read(entry);
-}
-
 /// The messages that went by too quickly to be followed while a press of *Continue* went on, in words.
 pub fn hurried(run: &dyn Session, pressed: &Pressed) -> Vec<String> {
     let (Some(from), Some(until)) = (pressed.times.first(), pressed.times.last()) else {
@@ -140,9 +139,4 @@ pub fn is_followed(words: &str) -> bool {
     !["H ", "ok ", "P ", "= "]
         .iter()
         .any(|letters| words.starts_with(letters))
-}
-
-#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
-pub fn messages_take_their_time_on_the_stage(entry: &Tested) {
-    super::stage::every_story_can_be_followed_and_read(entry);
 }

@@ -22,9 +22,6 @@ pub mod drive;
 #[cfg(not(target_arch = "wasm32"))]
 mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
-#[deprecated(note = "the stage draws plates: see `stage`")]
-pub mod labels;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
 pub mod measure;
 #[cfg(not(target_arch = "wasm32"))]
@@ -47,6 +44,11 @@ pub mod story;
 pub mod tasks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod teaching;
+
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::labels;
 
 /// Defines the tests of a lesson, given its `ENTRY`, in a test program of the lesson's package.
 ///

@@ -5,6 +5,12 @@
 
 use super::drive::{SEEDS, open, walk};
 use super::story::tracks;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::{
+    a_replay_without_ends_otherwise, every_card_can_be_read_on_every_screen,
+    every_sentence_has_a_subject_whatever_the_seed,
+};
 use crate::seeds::share;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;
@@ -273,19 +279,4 @@ fn replay_without(entry: &Tested, run: &dyn Session, id: &str) -> usize {
         }
     }
     offered().count()
-}
-
-#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
-pub fn every_card_can_be_read_on_every_screen(entry: &Tested) {
-    every_story_can_be_followed_and_read(entry);
-}
-
-#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
-pub fn every_sentence_has_a_subject_whatever_the_seed(entry: &Tested) {
-    every_story_can_be_followed_and_read(entry);
-}
-
-#[deprecated(note = "part of `stage::every_story_can_be_followed_and_read`")]
-pub fn a_replay_without_ends_otherwise(entry: &Tested) {
-    every_story_can_be_followed_and_read(entry);
 }

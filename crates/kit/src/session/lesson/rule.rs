@@ -125,15 +125,6 @@ impl Built {
         self.chosen >> place & 1 == 1
     }
 
-    /// The same lines but for one: chosen if it was not.
-    #[deprecated(note = "flip the line's bit in `chosen`")]
-    pub const fn with_other(&self, place: usize) -> Self {
-        Self {
-            rule: self.rule,
-            chosen: self.chosen ^ (1 << place),
-        }
-    }
-
     /// The numbers of the variants that these lines amount to, a bit each.
     pub fn variants(&self) -> u64 {
         let lines = self.rule.lines.iter().enumerate();

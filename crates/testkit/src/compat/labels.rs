@@ -1,9 +1,8 @@
 //! The checks of [`kit::scene::labels`], which the page does not draw. No lesson runs them: the names stay for programs
 //! that were written against them, and the tests lead to those of the stage that is drawn.
-#![allow(deprecated)]
 
-use super::{alive, stage};
 use crate::Tested;
+use crate::suites::{alive, stage};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::scene::{Area, Label, Point, Says, Scene, SceneMessage, SceneNode, labels, reasons};

@@ -18,7 +18,7 @@ pub use lab::LabStrings;
 pub use more::MoreStrings;
 pub use strings::Strings;
 
-use super::Lang;
+use crate::i18n::Lang;
 
 /// Declares a table of strings and its contents in each language.
 macro_rules! tables {
@@ -43,6 +43,7 @@ use tables;
 
 impl Lang {
     /// The strings of the page in this language.
+    #[doc(hidden)]
     #[deprecated(note = "a frozen copy: the page keeps its own strings")]
     pub const fn strings(self) -> &'static Strings {
         match self {
@@ -52,6 +53,7 @@ impl Lang {
     }
 
     /// The strings of the home page in this language.
+    #[doc(hidden)]
     #[deprecated(note = "a frozen copy: the page keeps its own strings")]
     pub const fn home(self) -> &'static HomeStrings {
         match self {
@@ -61,6 +63,7 @@ impl Lang {
     }
 
     /// The strings of the diagrams in this language.
+    #[doc(hidden)]
     #[deprecated(note = "a frozen copy: the page keeps its own strings")]
     pub const fn diagrams(self) -> &'static DiagramStrings {
         match self {
@@ -70,6 +73,7 @@ impl Lang {
     }
 
     /// The strings of the history page in this language.
+    #[doc(hidden)]
     #[deprecated(note = "a frozen copy: the page keeps its own strings")]
     pub const fn history(self) -> &'static HistoryStrings {
         match self {
@@ -79,6 +83,7 @@ impl Lang {
     }
 
     /// The strings of the lab in this language.
+    #[doc(hidden)]
     #[deprecated(note = "a frozen copy: the page keeps its own strings")]
     pub const fn lab(self) -> &'static LabStrings {
         match self {

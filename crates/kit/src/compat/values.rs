@@ -1,9 +1,6 @@
 //! Words for the plain values that sessions give, from the released tables of strings.
-#![allow(deprecated)]
 
-use crate::session::api::limits::LinkError;
-use crate::session::api::views::EventKind;
-use crate::session::lesson::declarations::{MarkKind, Stage};
+use crate::session::{EventKind, LinkError, MarkKind, Stage};
 use engine::checks::Kind;
 use engine::i18n::{HomeStrings, Strings, fill};
 use engine::sim::{ENGINE_VERSION, InputError};

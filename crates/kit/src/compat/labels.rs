@@ -2,9 +2,8 @@
 //! on the space available; a crowded stage gets less text.
 //!
 //! The page draws plates instead (see [`crate::board`]). These items stay for programs that were written against them.
-#![allow(deprecated)]
 
-use super::{Area, Point, STAGE, Scene, SceneNode, width};
+use crate::scene::{Area, Point, STAGE, Scene, SceneNode, width};
 use engine::sim::LossReason;
 
 /// How far a timer's arc is from a node's outline, in stage units.
@@ -57,6 +56,7 @@ pub enum Says {
 
 impl Area {
     /// True when none of it is beyond the stage.
+    #[doc(hidden)]
     #[deprecated(note = "the stage draws plates: see `board::Board`")]
     pub fn within_stage(&self) -> bool {
         let (x, y) = (self.size.x / 2.0, self.size.y / 2.0);
@@ -64,6 +64,7 @@ impl Area {
     }
 
     /// The area that a node occupies, including its arc.
+    #[doc(hidden)]
     #[deprecated(note = "the stage draws plates: see `board::Board`")]
     pub fn of_node(node: &SceneNode) -> Self {
         let wide = 2.0 * (node.radius + ARC_GAP);
