@@ -2,6 +2,7 @@
 
 use crate::Done;
 use crate::code::{add, function, instructions, when};
+use crate::symbols::STACK_TOP;
 use walrus::ValType::I32;
 use walrus::ir::{BinaryOp, Instr, Value};
 use walrus::{ConstExpr, FunctionId, GlobalId, Module, TableId};
@@ -13,8 +14,6 @@ const GRACE_DEPTH: i32 = 50;
 const STOPS_MAX: i32 = 5;
 /// The most nested calls of counted functions. MicroPython's own check misses `==`, `hash`, `repr` and its compiler.
 const DEPTH_MAX: i32 = 400;
-/// Where the C stack begins.
-const STACK_TOP: i32 = 65_536;
 
 /// Why a program was stopped. `crates/python` reads these numbers.
 #[derive(Copy, Clone)]

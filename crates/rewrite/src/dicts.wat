@@ -30,7 +30,7 @@
 
 ;; Where MicroPython remembers the place at which it last found a key.
 (func $guess (param $key i32) (result i32)
-  (i32.add (i32.const 188376) (i32.and (i32.shr_u (local.get $key) (i32.const 2)) (i32.const 127))))
+  (i32.add (i32.const @map_cache) (i32.and (i32.shr_u (local.get $key) (i32.const 2)) (i32.const 127))))
 
 ;; Two different small integers or interned strings are never equal, which spares most comparisons.
 (func $is_same (param $one i32) (param $other i32) (result i32)

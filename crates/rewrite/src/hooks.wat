@@ -1,13 +1,10 @@
 ;; Calls into crates/python/src/runtime.py where MicroPython would do otherwise than CPython.
 ;;
-;; A value is a pointer if its low two bits are zero, and its first word is then its type. The types are at 93816 bool,
-;; 94160 dict, 95704 float, 96112 int, 96288 list, 97496 set, 97540 frozenset, 98704 bytes, 98804 str, 99192 tuple and
-;; 99380 type. None is 6, False 14 and True 30, and a small integer n is 2n + 1.
-
-;; From 182032 on, 6,000 bytes are free: they held the source of the imports' JavaScript.
+;; A value is a pointer if its low two bits are zero, and its first word is then its type.
+;; None is 6, False 14 and True 30, and a small integer n is 2n + 1.
 
 ;; The tuple of hooks. It is zero in the language of release 0.1.1, for which nothing here has an effect or takes fuel.
-(func $hooks (result i32) (i32.load (i32.const 182032)))
+(func $hooks (result i32) (i32.load (i32.const @hooks)))
 
 (func $hook (param $place i32) (param $first i32) (param $second i32) (param $third i32) (result i32)
   (local $args i32)
@@ -25,7 +22,7 @@
   (i32.load (local.get $value)))
 
 (func $is_class (param $value i32) (result i32)
-  (i32.eq (call $type (local.get $value)) (i32.const 99380)))
+  (i32.eq (call $type (local.get $value)) (i32.const @type_type)))
 
 ;; Whether its class is written in Python.
 (func $is_instance (param $value i32) (result i32)
@@ -107,16 +104,16 @@
 ;; 2 == and 5 != of a range or a slice, 11 &= and 24 & of a frozenset, 16 *= of a list, and 22 | of a dict.
 (func $is_mended (param $op i32) (param $type i32) (result i32)
   (if (i32.lt_u (local.get $op) (i32.const 6))
-    (then (return (i32.or (i32.eq (local.get $type) (i32.const 97280)) (i32.eq (local.get $type) (i32.const 98032))))))
+    (then (return (i32.or (i32.eq (local.get $type) (i32.const @range_type)) (i32.eq (local.get $type) (i32.const @slice_type))))))
   (i32.and (i32.lt_u (local.get $op) (i32.const 25)) (i32.eq (local.get $type)
-    (select (i32.const 96288) (select (i32.const 94160) (i32.const 97540) (i32.eq (local.get $op) (i32.const 22)))
+    (select (i32.const @list_type) (select (i32.const @dict_type) (i32.const @frozenset_type) (i32.eq (local.get $op) (i32.const 22)))
       (i32.eq (local.get $op) (i32.const 16))))))
 
 ;; The result of an operator in place on an instance, or of a dict's | with one. Zero for other operands.
 (func $overlooked (param $op i32) (param $left i32) (param $right i32) (result i32)
   (local $result i32)
   (if (i32.eqz (if (result i32) (i32.eq (local.get $op) (i32.const 22))
-        (then (select (call $is_instance (local.get $right)) (i32.const 0) (i32.eq (call $type (local.get $left)) (i32.const 94160))))
+        (then (select (call $is_instance (local.get $right)) (i32.const 0) (i32.eq (call $type (local.get $left)) (i32.const @dict_type))))
         (else (call $is_instance (local.get $left)))))
     (then (return (i32.const 0))))
   (local.set $result (call $hook (i32.const 5)
@@ -193,18 +190,18 @@
 
 ;; KeyError, OSError, type and float.
 (func $needs_str (param $type i32) (result i32)
-  (i32.or (i32.or (i32.eq (local.get $type) (i32.const 95196)) (i32.eq (local.get $type) (i32.const 95304)))
-    (i32.or (i32.eq (local.get $type) (i32.const 99380)) (i32.eq (local.get $type) (i32.const 95704)))))
+  (i32.or (i32.or (i32.eq (local.get $type) (i32.const @key_error_type)) (i32.eq (local.get $type) (i32.const @os_error_type)))
+    (i32.or (i32.eq (local.get $type) (i32.const @type_type)) (i32.eq (local.get $type) (i32.const @float_type)))))
 
 (func $is_literal (param $type i32) (result i32)
   (i32.or
-    (i32.or (i32.or (i32.eqz (local.get $type)) (i32.eq (local.get $type) (i32.const 98804)))
-            (i32.or (i32.eq (local.get $type) (i32.const 96288)) (i32.eq (local.get $type) (i32.const 99192))))
-    (i32.or (i32.eq (local.get $type) (i32.const 96112)) (i32.eq (local.get $type) (i32.const 95704)))))
+    (i32.or (i32.or (i32.eqz (local.get $type)) (i32.eq (local.get $type) (i32.const @str_type)))
+            (i32.or (i32.eq (local.get $type) (i32.const @list_type)) (i32.eq (local.get $type) (i32.const @tuple_type))))
+    (i32.or (i32.eq (local.get $type) (i32.const @int_type)) (i32.eq (local.get $type) (i32.const @float_type)))))
 
 (func $is_json (param $value i32) (result i32)
   (local $entry i32) (local $end i32)
-  (if (i32.ne (call $type (local.get $value)) (i32.const 94160))
+  (if (i32.ne (call $type (local.get $value)) (i32.const @dict_type))
     (then (return (call $is_literal (call $type (local.get $value))))))
   (if (i32.and (i32.load offset=4 (local.get $value)) (i32.const 1)) (then (return (i32.const 1))))
   (local.set $entry (i32.load offset=12 (local.get $value)))
@@ -214,22 +211,22 @@
     (local.set $entry (i32.add (local.tee $value (local.get $entry)) (i32.const 8)))
     (br_if $keys (i32.eqz (call $is_filled (local.get $value))))
     (br_if $keys (i32.eqz (local.tee $value (call $type (i32.load (local.get $value))))))
-    (br_if $keys (i32.eq (local.get $value) (i32.const 98804))))
+    (br_if $keys (i32.eq (local.get $value) (i32.const @str_type))))
   (i32.const 0))
 
 ;; A string beyond ASCII, a float, and any object that is no literal.
 (func $needs_text (param $value i32) (result i32)
   (local $type i32) (local $at i32) (local $end i32)
-  (if (i32.eq (local.tee $type (call $type (local.get $value))) (i32.const 95704)) (then (return (i32.const 1))))
-  (if (i32.or (i32.eq (local.get $type) (i32.const 98804)) (i32.eq (i32.and (local.get $value) (i32.const 7)) (i32.const 2)))
+  (if (i32.eq (local.tee $type (call $type (local.get $value))) (i32.const @float_type)) (then (return (i32.const 1))))
+  (if (i32.or (i32.eq (local.get $type) (i32.const @str_type)) (i32.eq (i32.and (local.get $value) (i32.const 7)) (i32.const 2)))
     (then
       (if (local.get $type)
         (then
           (local.set $at (i32.load offset=12 (local.get $value)))
           (local.set $end (i32.load offset=8 (local.get $value))))
         (else
-          (local.set $at (call $qstr_data (i32.shr_u (local.get $value) (i32.const 3)) (i32.const 182040)))
-          (local.set $end (i32.load (i32.const 182040)))))
+          (local.set $at (call $qstr_data (i32.shr_u (local.get $value) (i32.const 3)) (i32.const @qstr_length)))
+          (local.set $end (i32.load (i32.const @qstr_length)))))
       (local.set $end (i32.add (local.get $at) (local.get $end)))
       (loop $bytes
         (if (i32.ge_u (local.get $at) (local.get $end)) (then (return (i32.const 0))))
@@ -237,6 +234,6 @@
         (br_if $bytes (i32.lt_u (i32.load8_u (local.get $value)) (i32.const 128))))
       (return (i32.const 1))))
   (i32.eqz (i32.or
-    (i32.or (call $is_literal (local.get $type)) (i32.eq (local.get $type) (i32.const 94160)))
-    (i32.or (i32.eq (local.get $type) (i32.const 98704))
-      (i32.or (i32.eq (local.get $type) (i32.const 97496)) (i32.eq (local.get $type) (i32.const 97540)))))))
+    (i32.or (call $is_literal (local.get $type)) (i32.eq (local.get $type) (i32.const @dict_type)))
+    (i32.or (i32.eq (local.get $type) (i32.const @bytes_type))
+      (i32.or (i32.eq (local.get $type) (i32.const @set_type)) (i32.eq (local.get $type) (i32.const @frozenset_type)))))))

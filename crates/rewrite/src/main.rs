@@ -9,6 +9,7 @@ mod control;
 mod extend;
 mod imports;
 mod meter;
+mod symbols;
 
 use std::error::Error;
 use std::process::ExitCode;
