@@ -10,6 +10,7 @@ mod lessons;
 mod names;
 mod session;
 mod size;
+mod skips;
 mod source;
 mod text;
 
@@ -100,6 +101,7 @@ fn the_house_is_tidy() {
         .flat_map(|(path, text)| breaches(path, text))
         .collect();
     all.extend(lessons::breaches(&files));
+    all.extend(skips::breaches(&files));
     let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
     all.extend(names::breaches(&paths));
     all.extend(session::breaches(&paths));
