@@ -158,6 +158,13 @@ pub fn in_title(title: &str) -> Option<String> {
             .trim_start_matches(|it: char| !it.is_ascii_digit() && !"])）>|".contains(it));
         let is_near = title.len() - rest.len() <= title.rfind(mark)? + mark.len() + 12;
         let unit = rest.trim_start_matches(is_of_number);
+        // A space may set thousands apart.
+        let group = unit.strip_prefix(char::is_whitespace).unwrap_or(unit);
+        let beyond = group.trim_start_matches(|it: char| it.is_ascii_digit());
+        let unit = match group.len() - beyond.len() {
+            3 => beyond.trim_start_matches(is_of_number),
+            _ => unit,
+        };
         // "10 % of the total" and "max 3 attempts" are no maxima.
         let is_other = |it: char| {
             it == '%'
@@ -186,7 +193,7 @@ pub fn in_title(title: &str) -> Option<String> {
         .filter(is_set_off)
         .find_map(after)
         .or_else(|| AFTER.iter().find_map(before))
-        .map(str::to_owned)
+        .map(|number| number.replace(char::is_whitespace, ""))
 }
 
 /// Whether a title has the form of those in Moodle's export, such as "Quiz: Week 1 (Real)".
@@ -213,6 +220,7 @@ mod tests {
             ("作业1（满分20）", Some(20.0)),
             ("作业1(25分)", Some(25.0)),
             ("Blatt 3 (max. 7,5)", Some(7.5)),
+            ("Blatt (max. 1 000)", Some(1000.0)),
             ("Lab [Total Pts: 1,000 Score] |1", Some(1000.0)),
             ("作业1（占总分10%，满分100）", Some(100.0)),
             ("作业1（占总分10%）", None),

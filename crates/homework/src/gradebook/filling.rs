@@ -1,6 +1,7 @@
 //! Writes the grades into a gradebook's column.
 
 use super::{Gradebook, Scale};
+use crate::identity::listed::Listed;
 use crate::marks::{Mark, Marks};
 use engine::i18n::{Lang, say};
 
@@ -26,7 +27,8 @@ impl Gradebook {
         self.sheet.encoded(&self.filled_text(column, marks, scale))
     }
 
-    /// A line for each graded student whose cell has words in it, which stay or are replaced.
+    /// A line for each graded student whose cell has words in it, which stay or are replaced, and for each whose
+    /// name is only similar to the roster's.
     pub fn cautions(&self, column: usize, marks: &Marks, scale: &Scale, lang: Lang) -> Vec<String> {
         let caution = |mark: &Mark| {
             let ((_, cell), grade) = self.cell(mark, column).zip(scale.grade(mark, marks))?;
@@ -45,7 +47,21 @@ impl Gradebook {
                 ),
             })
         };
-        marks.marks.iter().filter_map(caution).collect()
+        let guess = |listed: &Listed| {
+            let (name, other) = (&listed.name, listed.taken_for.as_ref()?);
+            Some(say!(
+                lang,
+                "{name:?} in the gradebook is taken to be {other:?} in the roster",
+                "成绩册中的 {name:?} 已视为名单中的 {other:?}"
+            ))
+        };
+        let guesses = self.students.iter().filter_map(guess);
+        marks
+            .marks
+            .iter()
+            .filter_map(caution)
+            .chain(guesses)
+            .collect()
     }
 
     fn filled_text(&self, column: usize, marks: &Marks, scale: &Scale) -> String {

@@ -1,7 +1,7 @@
 //! The authors of a class's hand-ins, and whose run each hand-in is.
 
 use super::clues;
-use super::listed::Listed;
+use super::listed::{Listed, group_parts};
 use super::names::{with_local_part, words_of};
 use super::roster::{By, Fit, Roster, Rows};
 use super::who::Basis;
@@ -112,7 +112,7 @@ impl<'a> Class<'a> {
             let is_mixed = |part: &&str| {
                 part != whole && groups.get(part).is_some_and(|it| !it.is_disjoint(members))
             };
-            if let Some(part) = whole.split(", ").find(is_mixed) {
+            if let Some(part) = group_parts(whole).find(is_mixed) {
                 let why = say!(
                     self.lang,
                     "the members of {whole:?} may also be in {part:?}. If each student has one group, title that column `group`",
@@ -420,6 +420,11 @@ impl<'a> Class<'a> {
 fn share_fit(student: &Student, fits: &mut [Fit]) {
     let is_sure = (student.basis.is_platform() || student.basis == Basis::Columns)
         && student.sources.iter().all(|it| it.doubt.is_none());
+    // A row with this student's ID and another's name stays in doubt.
+    let mut rows = student.sources.iter().zip(&*fits);
+    if rows.any(|(source, fit)| source.row_name.is_some() && matches!(fit, Fit::Mixed(_))) {
+        return;
+    }
     let mut found = fits.iter().filter(|fit| matches!(fit, Fit::Found(..)));
     let rows = |fit: &Fit| {
         if let Fit::Found(rows, _) = fit {

@@ -119,7 +119,7 @@ impl<'a> Evidence<'a> {
             source,
             ..
         } = self;
-        let name = unsigned(&student.name).0;
+        let name = unsigned(source.row_name.as_ref().unwrap_or(&student.name)).0;
         let among = |(rows, by)| Lead::Among(rows, by);
         let named =
             |rows| Lead::Among(roster.without_contradicted(rows, &self.all_ids()), By::Name);

@@ -32,6 +32,8 @@ pub struct Listed {
     pub may_be_remark: bool,
     /// Whether its group may be that of the rows below it too. Of merged cells, a spreadsheet exports only the first.
     pub may_be_merged: bool,
+    /// The name in the roster that was joined to this one, if they are only similar.
+    pub taken_for: Option<String>,
 }
 
 impl Listed {
@@ -104,11 +106,18 @@ fn mark_merged(students: &mut [Listed]) {
 /// The groups in a cell of Moodle's list of participants, which joins them with commas. A name may have a comma too.
 fn groups_in(cell: &str) -> Vec<String> {
     let parts: Vec<&str> = cell.split(", ").collect();
-    let lengths = BTreeSet::from([1, 2, parts.len()]).into_iter();
-    lengths
-        .flat_map(|length| parts.windows(length))
-        .map(|run| run.join(", "))
-        .collect()
+    let lengths = BTreeSet::from([2, parts.len()]).into_iter();
+    let runs = lengths.flat_map(|length| parts.windows(length));
+    let all = runs.map(|run| run.join(", "));
+    let all: BTreeSet<String> = all.chain(group_parts(cell).map(str::to_owned)).collect();
+    all.into_iter().collect()
+}
+
+/// The pieces of a list of groups, however its separators were typed.
+pub fn group_parts(list: &str) -> impl Iterator<Item = &str> {
+    list.split([',', ';'])
+        .map(str::trim)
+        .filter(|it| !it.is_empty())
 }
 
 /// What each column holds. Where no title shows the IDs or the names, the cells do.
@@ -242,6 +251,7 @@ fn listed(
         record,
         may_be_remark: false,
         may_be_merged: false,
+        taken_for: None,
         is_participant: participant.is_some(),
         is_draft: others().any(|cell| DRAFT.iter().any(|word| cell.starts_with(word))),
     })
@@ -267,10 +277,17 @@ pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
         let is_clear = |row: &usize| {
             rows.len() == 1 && claims[*row] == 1 && !roster[*row].ids.iter().any(is_other)
         };
+        let has_id = by_id(own).is_some();
         if let Some(row) = by_id(own).or(rows.first().copied().filter(is_clear)) {
             own.ids.extend_from_slice(&roster[row].ids);
             own.groups.extend_from_slice(&roster[row].groups);
             own.may_be_merged |= roster[row].may_be_merged;
+            let (words, others) = (words_of(&own.name), words_of(&roster[row].name));
+            let is_shortened =
+                |one: &[String], all: &[String]| one.iter().any(|it| !all.contains(it));
+            let is_guess =
+                !has_id && is_shortened(&words, &others) && is_shortened(&others, &words);
+            own.taken_for = is_guess.then(|| roster[row].name.clone());
         }
     }
 }

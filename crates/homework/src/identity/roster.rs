@@ -153,13 +153,12 @@ impl<'a> Roster<'a> {
     pub fn checked(&self, rows: Rows, name: &str) -> Option<Fit> {
         let first = *rows.first()?;
         let named = Some(self.names.with_name(name)).filter(|named| !named.is_empty());
+        let is_alike = named.is_none() && are_alike(&self.listed[first].name, name);
         let named = named.unwrap_or_else(|| self.names.with_words(name));
         let both: Rows = rows.intersection(&named).copied().collect();
         Some(match (rows.len(), both.len()) {
             (_, 1) => Fit::Found(both, By::Id),
-            (1, _) if named.is_empty() || are_alike(&self.listed[first].name, name) => {
-                Fit::Found(rows, By::Id)
-            }
+            (1, _) if named.is_empty() || is_alike => Fit::Found(rows, By::Id),
             (1, _) => Fit::Mixed(&rows | &named),
             _ => Fit::Several(rows),
         })

@@ -74,6 +74,9 @@ impl Sorting<'_> {
             } else {
                 String::new()
             },
+            row_name: (claim.who.as_ref())
+                .filter(|who| who.basis == Basis::Columns && !who.name.is_empty())
+                .map(|who| who.name.clone()),
             ..claim.source
         };
         if student.sources.last() != Some(&source) {

@@ -100,13 +100,53 @@ fn two_groups_of_a_platform_never_share_one_of_the_list() {
 
 #[test]
 fn a_roster_lends_its_ids_only_to_the_one_student_of_that_name() {
-    let book = list("name\nAda M. Example\nSample Bo\nJan Li\nLi An\nSam A Twin\nSam B Twin\n");
+    let book = list("name\nAda M. Example\nSample Bo\nChris Li\nLi An\nSam A Twin\nSam B Twin\n");
     let roster = list(
-        "name,student id\nAda Example,s101\nBo Sample,s102\nJanet Li,s103\nJulian Roe,s105\nSam Twin,s104\n",
+        "name,student id\nAda Example,s101\nBo Sample,s102\nChristopher Li,s103\nJulian Roe,s105\nSam Twin,s104\n",
     );
     let students = book.with_roster(&roster).students;
     let ids: Vec<String> = students.iter().map(|it| it.ids.concat()).collect();
     assert_eq!(ids, ["s101", "s102", "s103", "", "", ""]);
+}
+
+#[test]
+fn a_name_that_begins_another_is_not_that_one() {
+    let roster = list("name,student id\nWang Lin,s101\nDaniela Roe,s102\n");
+    let book = list("name\nWang Li\nDaniel Roe\n").with_roster(&roster);
+    assert!(book.students.iter().all(|it| it.ids.is_empty()));
+}
+
+#[test]
+fn one_id_beside_two_listed_names_is_a_doubt() {
+    let class = list("name,student id\nWang Li,1001\nWang Lei,1002\nWang Lin,1003\n");
+    for (second, expect) in [("Wang Lei", "?"), ("Wang Lin", "?"), ("Wang Lii", "1")] {
+        let table = format!("name,student id,link\nWang Li,1001,$\n{second},1001,$\n");
+        assert_eq!(rows(&[("a.csv", &table)], &class), expect, "{second}");
+    }
+}
+
+#[test]
+fn groups_are_told_apart_however_their_list_was_typed() {
+    for groups in ["Red, Lab", "Red,Lab", "Lab; Red"] {
+        let class = list(&format!("name,groups\nAda,Red\nBo,\"{groups}\"\nCy,Lab\n"));
+        let work = ("Red_7_assignsubmission_file/a.txt", "$");
+        assert_eq!(rows(&[work], &class), "1 2", "{groups}");
+    }
+}
+
+#[test]
+fn each_of_several_mails_in_one_file_has_its_own_sender() {
+    let class = list("name,email\nAda,ada@x.org\nBo,bo@x.org\n");
+    for mail in [
+        "From:\t<#@x.org>\nSent:\tThursday\nTo:\tTess\nSubject:\tWork\n\n$\n\n",
+        "From: <#@x.org>\nSubject: Work\nDate: 1 October\nTo: t@x.org\n\n$\n\n\u{c}",
+        "\u{feff}From: <#@x.org>\nTo: t@x.org\nMIME-Version: 1.0\n\n$\n\n",
+    ] {
+        let both = mail.replace('#', "bo") + &mail.replace('#', "ada");
+        assert_eq!(rows(&[("a.txt", &both)], &class), "1 2", "{mail}");
+    }
+    let reply = "From: <ada@x.org>\nTo: Tess\n\nFrom: Tess <t@x.org>\nSent: Monday\n\n$";
+    assert_eq!(rows(&[("a.txt", reply)], &class), "1");
 }
 
 #[test]

@@ -138,14 +138,16 @@ fn stored_run(text: &str) -> Option<Found<'_>> {
     })
 }
 
-/// The text with every link that was wrapped over several lines, or lost letters to smileys, whole again.
+/// The text with every link that was wrapped over several lines, escaped, or lost letters to smileys, whole again.
 pub fn unwrapped(text: &str) -> Cow<'_, str> {
     if text.contains(UNSEEN) {
         return unwrapped(&text.replace(UNSEEN, "")).into_owned().into();
     }
     let (mut mended, mut copied, mut from) = (String::new(), 0, 0);
     while let Some(place) = next_candidate(text, from) {
-        let restored = with_smileys(&text[place.clone()], &text[place.end..], SMILEYS_MAX);
+        let (written, rest) = (&text[place.clone()], &text[place.end..]);
+        let restored =
+            with_smileys(written, rest, SMILEYS_MAX).or_else(|| Some((unescaped(written)?, rest)));
         let (link, end) = restored.map_or_else(
             || continued(text, &place),
             |(link, rest)| (Some(link), text.len() - rest.len()),
@@ -161,6 +163,12 @@ pub fn unwrapped(text: &str) -> Cow<'_, str> {
         0 => text.into(),
         _ => (mended + &text[copied..]).into(),
     }
+}
+
+/// The whole link in which a mail gateway has written `_` as `-5F` and `-` as `-2D`.
+fn unescaped(written: &str) -> Option<String> {
+    let link = written.replace("-5F", "_").replace("-2D", "-");
+    (link != written && is_whole(&link)).then_some(link)
 }
 
 /// The whole link that `start` becomes when the smileys after it are put back, and the text after that.

@@ -38,10 +38,14 @@ pub fn read(bytes: &[u8]) -> Option<(Option<Who>, Vec<Part>)> {
     if split_forwarded(&mail, sender.as_ref(), &mut parts).is_none()
         && let [Part::Text(text)] = &parts[..]
     {
-        parts = text_and_mails(
-            text,
-            &mail.headers.get_first_value("To").unwrap_or_default(),
-        );
+        // Mails that were saved as text have only the fields that a reader sees.
+        let marks = match has_field(bytes, &TRANSPORT_FIELDS) {
+            true => &TRANSPORT_FIELDS[..],
+            false => &[&TRANSPORT_FIELDS[..], &["Sent:", "Date:"]].concat(),
+        };
+        let to = mail.headers.get_first_value("To").unwrap_or_default();
+        // A byte order mark or a form feed may stand before each.
+        parts = text_and_mails(&text.replace(['\u{feff}', '\u{c}'], ""), &to, marks);
     }
     // The files of one forwarded mail are its author's, unless the sender hands in something too.
     let mut authors = parts.iter().filter_map(|part| {
@@ -115,7 +119,9 @@ pub fn mailbox(bytes: &[u8]) -> Option<Vec<&[u8]>> {
             .windows(3)
             .any(|it| matches!(it, [b'0'..=b'9', b':', b'0'..=b'9']));
         let head = without_lead(&bytes[at..]);
-        if has_field(head, &["From:"]) || has_time && has_field(head, &TRANSPORT_FIELDS) {
+        let is_separator = has_time || line.trim_ascii() == b"From";
+        let is_header = has_field(head, &TRANSPORT_FIELDS) || has_field(head, &["Subject:"]);
+        if has_field(head, &["From:"]) || is_separator && is_header {
             starts.push((start, at));
         }
     }
@@ -175,12 +181,13 @@ fn has_field(bytes: &[u8], names: &[&str]) -> bool {
 }
 
 /// A text, and the whole mails that follow in it, as they do where a mailbox has lost its separators.
-/// A header of whom the mail goes `to` is a quotation.
-fn text_and_mails(text: &str, to: &str) -> Vec<Part> {
+/// Their headers have one of the fields `marks`. A header of whom the mail goes `to` is a quotation.
+fn text_and_mails(text: &str, to: &str, marks: &[&str]) -> Vec<Part> {
     let is_quoted = |header: &str| {
         let from = header.lines().find_map(|line| line.strip_prefix("From:"));
-        from.and_then(address)
-            .is_some_and(|it| to.contains(&it.addr))
+        let from = from.unwrap_or_default().trim();
+        let name = from.split(['<', '[']).next().unwrap_or(from).trim();
+        address(from).is_some_and(|it| to.contains(&it.addr)) || name == to.trim()
     };
     let (mut starts, mut at, mut is_in_header) = (Vec::new(), 0, false);
     for line in lines(text.as_bytes()) {
@@ -190,7 +197,7 @@ fn text_and_mails(text: &str, to: &str) -> Vec<Part> {
         if is_of_header
             && !is_in_header
             && has_field(rest, &["From:"])
-            && has_field(rest, &TRANSPORT_FIELDS)
+            && has_field(rest, marks)
             && !is_quoted(&text[at..])
         {
             starts.push(at);

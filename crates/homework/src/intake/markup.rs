@@ -251,6 +251,8 @@ impl Writer {
         let here = self.text.len();
         match name {
             "office:annotation" => self.is_comment = self.cell.is_some() && !is_end && !is_empty,
+            // Text that was deleted under "Track changes".
+            "w:deltext" => self.is_comment = !is_end && !is_empty,
             _ if self.is_comment => {}
             _ if CELLS.contains(&name) => {
                 if !is_end {

@@ -81,6 +81,8 @@ pub(crate) struct Source {
     pub cells: Vec<String>,
     /// The name that was typed before the link.
     pub typed: String,
+    /// The name in its row, where a column has it. Rows with one ID may differ in it.
+    pub row_name: Option<String>,
     /// A place in [`Pile::doubts`]. It stands unless a roster has the student.
     pub doubt: Option<usize>,
     /// Whether an LMS recorded it for the course's package, and the score beside it in hundredths of a per cent.

@@ -98,3 +98,20 @@ fn a_link_that_is_not_read_is_named_unless_its_student_handed_it_in_too() {
         );
     }
 }
+
+#[test]
+fn a_link_that_a_mail_gateway_has_escaped_is_read() {
+    let escaped = LINKS[2].replace('_', "-5F");
+    let text = format!("https://gateway.example/url?u=raft-3Frun-3D{escaped}&d=1");
+    let pile = read("Ada.txt", text.as_bytes()).unwrap();
+    assert!(pile.hand_ins[0].row.cells[2].contains(LINKS[2]));
+}
+
+#[test]
+fn a_link_that_was_deleted_under_tracked_changes_is_named_and_not_graded() {
+    let [kept, deleted, ..] = LINKS;
+    let text = format!("<w:p><w:t>{kept}</w:t></w:p><w:p><w:delText>{deleted}</w:delText></w:p>");
+    let pile = read("Ada.docx", &zipped(&[("word/document.xml", &text)])).unwrap();
+    assert_eq!(pile.hand_ins.len(), 1);
+    assert!(is_named(&pile, deleted));
+}

@@ -76,6 +76,20 @@ fn an_ambiguous_maximum_is_asked_for() {
 }
 
 #[test]
+fn a_short_form_of_a_name_is_joined_to_the_roster_with_a_caution() {
+    let pile = read("s101.txt", LINKS[0].as_bytes()).unwrap();
+    let roster = b"name,student id\nChristopher Roe,s101\nBo M. Sample,s102\n";
+    let book = Gradebook::read(b"name,grade\nChris Roe,\nBo Sample,\n", Lang::En).unwrap();
+    let book = book.with_roster(&Gradebook::read_roster(roster, Lang::En).unwrap());
+    let marks = marks(&pile, &book);
+    let scale = book.scale(1, None, &marks, Lang::En).unwrap();
+    assert_eq!(
+        book.cautions(1, &marks, &scale, Lang::En),
+        [r#""Chris Roe" in the gradebook is taken to be "Christopher Roe" in the roster"#]
+    );
+}
+
+#[test]
 fn an_open_quote_costs_no_rows() {
     let why = filled(b"name,student id,grade\nAda,s101,\"3,late\nBo,s102,\n").unwrap_err();
     assert!(why.contains("close its quote"), "{why}");
