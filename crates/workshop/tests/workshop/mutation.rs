@@ -3,6 +3,7 @@
 use crate::common::*;
 use crate::mutants::{Mutant, mutants};
 use netsplit_workshop::{RUNS_DEFAULT, check};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Mutex;
 
 const SAFETY: [&str; 5] = [
@@ -46,24 +47,23 @@ fn the_default_check_finds_nearly_all(id: &str, long_runs: u64) {
     all.retain(|it| {
         is_sweep() || ["forgets disk.log", "forgets disk.accepted"].contains(&&*it.name)
     });
+    // A sweep takes hours. In this order, one that is stopped early has tried a fair sample.
+    all.sort_by_key(|it| BuildHasherDefault::<DefaultHasher>::default().hash_one(&it.source));
+    println!("{id}: {} mutants", all.len());
     let (queue, seeds) = (Mutex::new(all.iter()), Mutex::new(Vec::new()));
     let work = || {
         for mutant in std::iter::from_fn(|| queue.lock().unwrap().next()) {
-            if let Some(seed) = unsafe_at(id, mutant, long_runs) {
-                println!("{id}, seed {seed}: {}", mutant.name);
-                seeds.lock().unwrap().push(seed);
-            }
+            let seed = unsafe_at(id, mutant, long_runs);
+            let verdict = seed.map_or("not shown unsafe".into(), |seed| format!("seed {seed}"));
+            println!("{id}, {verdict}: {}", mutant.name);
+            seeds.lock().unwrap().extend(seed);
         }
     };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| (0..cores).for_each(|_| _ = scope.spawn(work)));
     let seeds = seeds.into_inner().unwrap();
     let found = seeds.iter().filter(|seed| **seed < RUNS_DEFAULT).count();
-    println!(
-        "{id}: {} mutants, {} unsafe, {found} found",
-        all.len(),
-        seeds.len()
-    );
+    println!("{id}: {} unsafe, {found} found", seeds.len());
     assert!(found > 0 && found * 100 >= seeds.len() * FOUND_PERCENT_MIN);
 }
 
