@@ -16,6 +16,13 @@ async function rows(lesson) {
   );
 }
 
+/** The address of a run in which nine servers have over a thousand entries. */
+function nineLongLogs() {
+  const settings = ['nodes=9', 'clients=3', 'write_every_ms=50'].flatMap((it) => ['--param', it]);
+  const { link } = netsplit('run', 'raft', ...settings, '--until', '30s').json;
+  return link.slice(link.indexOf('#'));
+}
+
 export default {
   async 'it shows what was overwritten, takes pins, and goes back in time'(visits) {
     const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?story=figure-8', clock: true, calm: true });
@@ -33,10 +40,18 @@ export default {
     assert.deepEqual(await rows(lesson), ['x=1 x=2', 'x=1 x=2', 'x=1 x=2', 'x=1', 'x=1 y=3']);
   },
 
+  async 'an audience sees all of nine logs of a thousand'(visits) {
+    const lesson = await visits.visit({ width: 1280, height: 720, path: nineLongLogs(), before: 'Element.prototype.requestFullscreen = async () => {};' });
+    const { page } = lesson;
+    await page.locator('[data-role=show-logs]').click();
+    await page.keyboard.press('p');
+    await page.locator('html.presenter').waitFor();
+    assert.equal((await rows(lesson)).length, 9);
+    for (const row of ['first', 'last']) assert.ok(await lesson.inView(`${LOGS} tbody tr:${row}-child`), row);
+  },
+
   async 'a phone reaches any entry of nine logs of a thousand'(visits) {
-    const settings = ['nodes=9', 'clients=3', 'write_every_ms=50'].flatMap((it) => ['--param', it]);
-    const { link } = netsplit('run', 'raft', ...settings, '--until', '30s').json;
-    const lesson = await visits.visit({ ...PHONE, path: link.slice(link.indexOf('#')) });
+    const lesson = await visits.visit({ ...PHONE, path: nineLongLogs() });
     const { page } = lesson;
     await page.locator('[data-role=show-logs]').tap();
     const first = async () => Number(await page.locator(`${LOGS} thead th`).nth(1).textContent());
