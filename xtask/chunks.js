@@ -9,6 +9,14 @@ const started = {};
 // A response with an integrity check arrives whole, so there is nothing to stream.
 const compile = async (asked) => WebAssembly.compile(await (await asked).arrayBuffer());
 
+// Takes the answer to the request that ahead.js has made for a chunk, if any, and keeps it from making another.
+function take(name) {
+  const answers = globalThis.ahead ?? {};
+  const answer = answers[name];
+  answers[name] = null;
+  return answer;
+}
+
 // Fetches a chunk with all that it needs, once; one that did not come is asked for again.
 const chunk = (name) =>
   (there[name] ??= load(name).catch((error) => {
@@ -19,7 +27,7 @@ const chunk = (name) =>
 async function load(name) {
   const [file, integrity, ...needs] = FILES[name];
   const others = Promise.all(needs.map(chunk));
-  const asked = started[name] ?? compile(fetch(new URL(file, import.meta.url), { integrity }));
+  const asked = started[name] ?? compile(take(name) ?? fetch(new URL(file, import.meta.url), { integrity }));
   delete started[name];
   const [module] = await Promise.all([asked, others]);
   await WebAssembly.instantiate(module, { e: wasm });

@@ -29,7 +29,7 @@ if (globalThis.document) {
 }
 if (globalThis.document && !globalThis.isLeaving && !globalThis.isUnfit) {
   // Chunks are compiled while the larger wasm of the page still loads. The code that uses one reports its failure.
-  for (const [name, asked] of Object.entries(globalThis.ahead)) (started[name] = compile(asked)).catch(() => {});
+  for (const name of Object.keys(globalThis.ahead)) (started[name] = compile(take(name))).catch(() => {});
   await __wbg_init({ module_or_path: started.netsplit_web });
   // Sandboxed frames and some private windows allow no service worker, and the page works without.
   // A package lies among an LMS's files, and has none.

@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { netsplit } from './cli.mjs';
 
 const TOP = join(import.meta.dirname, '../..');
 const DIST = process.env.NETSPLIT_DIST ?? join(TOP, 'dist');
@@ -23,11 +25,14 @@ function asked(page, lessons = true) {
   page.on('request', (request) => {
     const chunk = /\/([a-z-]+)-[0-9a-f]{8,16}\.wasm$/.exec(request.url());
     const isShared = chunk?.[1] === 'shared';
-    const isWanted = chunk && !isShared && !(lessons && ['home', 'actions', 'tools', 'panels', 'parts', 'links', 'faces', 'pages', 'base'].includes(chunk[1]));
+    const isWanted = chunk && !isShared && !(lessons && ['home', 'actions', 'tools', 'panels', 'parts', 'links', 'faces', 'pages', 'base', 'analysis', 'courses'].includes(chunk[1]));
     if (isWanted && !request.serviceWorker()) names.push(chunk[1]);
   });
   return names;
 }
+
+/** Nothing is fetched ahead for such a reader. */
+const saveData = () => Object.defineProperty(navigator.connection, 'saveData', { value: true });
 
 /** Goes to an address by its hash, as a link does. */
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
@@ -71,10 +76,40 @@ export default {
   async 'a first visit fetches its lesson and no other'(visits) {
     for (const [path, chunks] of [['', ['base', 'home', 'retry']], ['#/lesson/raft', ['actions', 'raft']], ['#/lesson/voting', ['actions', 'voting']]]) {
       let names;
-      const { page } = await visits.visit({ ...SETTLED, path, inside: false, watched: (page) => (names = asked(page, false)) });
+      const { page } = await visits.visit({ ...SETTLED, path, inside: false, before: saveData, watched: (page) => (names = asked(page, false)) });
       await page.locator('.stage svg').waitFor();
       assert.deepEqual(names.sort(), chunks, path);
     }
+  },
+
+  async 'all that an address needs is asked for before the program has come'(visits) {
+    const { link } = netsplit('run', 'raft', '--until', '1s').json;
+    for (const [path, there] of [
+      [link.slice(link.indexOf('#')), '[data-role=run]'],
+      ['#/lesson/raft?task=two-terms', '.task--asked .prose > *'],
+      ['#/lesson/raft?embed=1', '[data-role=run]'],
+    ]) {
+      const late = [];
+      let hasCome = false;
+      const watched = (page) => page.context().route(/\.(wasm|txt)$/, async (route) => {
+        const url = route.request().url();
+        if (hasCome) late.push(url);
+        if (url.endsWith('_bg.wasm')) hasCome = await sleep(500, true);
+        await route.continue();
+      });
+      const { page } = await visits.visit({ ...SETTLED, path, inside: false, before: saveData, watched });
+      await page.locator(there).first().waitFor();
+      assert.deepEqual([hasCome, late], [true, []], path);
+    }
+  },
+
+  async 'the menus are fetched once, before any pointer comes near'(visits) {
+    let names, come;
+    const watched = (page) => ([names, come] = [asked(page, false), page.waitForResponse(/\/tools-\w+\.wasm$/)]);
+    const lesson = await visits.visit({ serviceWorker: false, path: 'raft/', watched });
+    await come;
+    await lesson.menu('node-0', 'Crash');
+    assert.deepEqual(names, [...new Set(names)]);
   },
 
   async 'a lesson plays before the chunk of actions has come, and a press waits for it'(visits) {

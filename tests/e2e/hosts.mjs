@@ -195,7 +195,7 @@ export default {
     const test = async () => raftIsKept((await visits.visit({ ...FIRST, path: 'raft/' })).page);
     await hosted(test, { heard: (path) => asked.push(path) })(visits);
     assert.deepEqual(asked.filter((path) => /^\/(text\/(?!raft\.)|code\/|pictures\/|inline\/|pages-)/.test(path)), []);
-    assert.ok(asked.length <= 35, asked.join(' '));
+    assert.ok(asked.length <= 40, asked.join(' '));
   },
 
   'under Save-Data an update keeps the site open offline': updated(true, true),

@@ -10,14 +10,14 @@ const CONTROLS = 'button, a[href]:not([href^="https:"]), input, select, summary,
 const WAITING = 'main.boot, .coming, p.quiet[role=status]:text-matches("^Loading"):visible';
 const TROUBLE = '[role=alert], .notice--bad';
 
-/** Forgets earlier visits, and holds back each chunk that the running app asks for until `release` is called. */
+/** Forgets earlier visits, and holds back each chunk but those of the lesson and its story until `release` is called. */
 function holdChunks() {
   localStorage.clear();
   sessionStorage.clear();
   const released = new Promise((release) => (globalThis.release = release));
   const { fetch } = globalThis;
   globalThis.fetch = async (what, ...rest) => {
-    if (String(what).endsWith('.wasm') && document.body && !document.getElementById('boot')) await released;
+    if (String(what).endsWith('.wasm') && !/\/(netsplit-web|shared|raft|actions)-\w+\.wasm$/.test(what)) await released;
     return fetch(what, ...rest);
   };
 }

@@ -20,10 +20,11 @@ const ORDINARY_STD_PERCENT: u64 = 108;
 pub enum Budget {
     /// What a first visit to a lesson waits for: under two seconds on a slow phone line.
     First,
-    /// The same for a shared link in a frame, which also waits for the chunks `actions`, `links` and `tools`. A link
-    /// alone, and a frame alone, wait for two of them.
-    Linked,
-    /// The same for a task, with `actions`, `links` and `panels`.
+    /// The same for a shared link, which also waits for the chunks `actions` and `links`.
+    Link,
+    /// The same for a frame or the first menu, with `tools` too.
+    Frame,
+    /// The same for a task, with `actions`, `links`, `panels` and the rest of the lesson's text.
     Task,
     /// All that a first visit loads without a click, with what the service worker keeps for offline use.
     Whole,
@@ -36,15 +37,17 @@ pub enum Budget {
 }
 
 impl Budget {
-    /// The budget in bytes.
+    /// The budget in bytes: 8 % above the largest size that docs/benchmarks.md gives.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 330 * 1024,
-            Self::Linked | Self::Task => 740 * 1024,
-            Self::Whole => 950 * 1024,
-            Self::Further => 100 * 1024,
-            Self::Lab => 280 * 1024,
-            Self::Workshop => 700 * 1000,
+            Self::First => 348 * 1024,
+            Self::Link => 539 * 1024,
+            Self::Frame => 703 * 1024,
+            Self::Task => 731 * 1024,
+            Self::Whole => 892 * 1024,
+            Self::Further => 97 * 1024,
+            Self::Lab => 259 * 1024,
+            Self::Workshop => 743 * 1000,
         }
     }
 
@@ -52,7 +55,8 @@ impl Budget {
     const fn words(self) -> &'static str {
         match self {
             Self::First => "first load of",
-            Self::Linked => "a link in a frame to",
+            Self::Link => "a link to",
+            Self::Frame => "a frame with",
             Self::Task => "a task of",
             Self::Whole => "whole first visit to",
             Self::Further => "going on to",
@@ -87,7 +91,7 @@ impl Load {
 }
 
 /// The files that each kind of visit to a lesson loads, named by its chunk.
-pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<String>); 6] {
+pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<String>); 7] {
     let chunk = |name: &str| page.file(name).map(str::to_owned);
     let needs = plan::needs(&page.chunks, lesson).into_iter();
     let further = needs.filter(|name| *name != plan::SHARED).chain([lesson]);
@@ -108,12 +112,13 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
         let chunks = needs.chain(names.iter().copied()).filter_map(chunk);
         first.iter().cloned().chain(chunks).collect()
     };
+    let mut task: BTreeSet<String> = with(&[plan::PANELS]);
+    let more = format!("text/{}.zh-CN.more.txt", lesson.replace('_', "-"));
+    task.extend(site.contains_key(&more).then_some(more));
     [
-        (
-            Budget::Linked,
-            with(&[plan::ACTIONS, plan::LINKS, plan::TOOLS]),
-        ),
-        (Budget::Task, with(&[plan::ACTIONS, plan::PANELS])),
+        (Budget::Link, with(&[plan::ACTIONS, plan::LINKS])),
+        (Budget::Frame, with(&[plan::TOOLS])),
+        (Budget::Task, task),
         (Budget::First, first),
         (Budget::Whole, whole),
         (Budget::Further, further),
@@ -256,6 +261,7 @@ mod tests {
             "retry",
             "retry_lab",
             "shared",
+            "tools",
             "workshop",
         ];
         let page = Page {
@@ -291,6 +297,7 @@ mod tests {
             ("workshop/python-1.wasm".into(), None),
             ("workshop/LICENSES.txt".into(), None),
             ("text/raft.en.txt".into(), None),
+            ("text/raft.zh-CN.more.txt".into(), None),
             ("text/raft.zh-CN.txt".into(), None),
             ("text/retry.zh-CN.txt".into(), None),
         ];
@@ -302,15 +309,21 @@ mod tests {
     #[test]
     fn each_visit_has_its_files_and_no_others() {
         let (site, page) = site_and_page();
-        let [linked, task, first, whole, further, lab] =
+        let [link, frame, task, first, whole, further, lab] =
             super::files(&site, &page, "raft").map(|(_, files)| files);
         assert_eq!(
-            Vec::from_iter(linked.difference(&first)),
+            Vec::from_iter(link.difference(&first)),
             ["actions.wasm", "links.wasm"]
         );
+        assert_eq!(Vec::from_iter(frame.difference(&link)), ["tools.wasm"]);
         assert_eq!(
             Vec::from_iter(task.difference(&first)),
-            ["actions.wasm", "links.wasm", "panels.wasm"]
+            [
+                "actions.wasm",
+                "links.wasm",
+                "panels.wasm",
+                "text/raft.zh-CN.more.txt"
+            ]
         );
         let expected = [
             "app.css",
@@ -328,7 +341,9 @@ mod tests {
             "offline.js",
             "panels.wasm",
             "text/raft.en.txt",
+            "text/raft.zh-CN.more.txt",
             "text/raft.zh-CN.txt",
+            "tools.wasm",
         ];
         assert_eq!(Vec::from_iter(whole.difference(&first)), ahead);
         assert_eq!(Vec::from_iter(first), expected);
@@ -349,7 +364,8 @@ mod tests {
     fn the_limit_itself_is_within_the_budget() {
         for budget in [
             Budget::First,
-            Budget::Linked,
+            Budget::Link,
+            Budget::Frame,
             Budget::Task,
             Budget::Whole,
             Budget::Further,
@@ -372,7 +388,7 @@ mod tests {
                 ..load(Budget::First, "raft", &[kib * 1024])
             }])
         };
-        assert!(check(356).is_ok() && check(357).is_err());
+        assert!(check(375).is_ok() && check(376).is_err());
     }
 
     #[test]

@@ -12,10 +12,14 @@ pub const SHARED: &str = "shared";
 /// The chunk for code that the home page shares with other non-lesson chunks. It is separate so that the home page
 /// loads without the code that only those others need.
 const BASE: &str = "base";
-/// The chunk for code that the lab, menus and panels share but no lesson needs.
+/// The chunk for code that the lab shares with menus or panels, and that no lesson needs.
 const PARTS: &str = "parts";
-/// The chunk for code that menus, tabs and pages share but neither the lessons nor the lab need.
+/// The chunk for code that menus or panels share with other chunks, and that neither a lesson nor the lab needs.
 const FACES: &str = "faces";
+/// The chunk for code that the lab shares with the pages, such as the checker of histories. No menu waits for it.
+const ANALYSIS: &str = "analysis";
+/// The chunk for code that only the pages and grading share.
+const COURSES: &str = "courses";
 /// The chunk of the home page.
 pub const HOME: &str = "home";
 /// The chunk of the inspector and of the story's tabs.
@@ -104,6 +108,10 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
                 others.clear();
             }
         }
+        // A shared link waits for this chunk, so it takes a copy of what it shares with the home page.
+        if others.contains(HOME) && others.remove(LINKS) {
+            homes.insert(LINKS);
+        }
         if !others.is_empty() {
             homes.insert(chunk_of(&others));
         }
@@ -142,11 +150,14 @@ fn chunk_of(needed_by: &BTreeSet<String>) -> &str {
     if names.clone().all(is_of_lab) {
         return LAB;
     }
-    match (needed_by.contains(HOME), needed_by.contains(LINKS)) {
-        (true, _) => BASE,
-        (_, true) => LINKS,
-        _ if names.any(is_of_lab) => PARTS,
-        _ => FACES,
+    let is_in_lesson_page = needed_by.contains(TOOLS) || needed_by.contains(PANELS);
+    match (names.any(is_of_lab), is_in_lesson_page) {
+        _ if needed_by.contains(HOME) => BASE,
+        _ if needed_by.contains(LINKS) => LINKS,
+        (true, true) => PARTS,
+        (true, false) => ANALYSIS,
+        (false, true) => FACES,
+        (false, false) => COURSES,
     }
 }
 
@@ -170,15 +181,17 @@ pub fn needs<'a>(chunks: &'a Chunks, chunk: &str) -> Vec<&'a str> {
 fn wanted(chunk: &str) -> Vec<&str> {
     match chunk {
         SHARED => vec![],
-        BASE | ACTIONS => vec![SHARED],
-        HOME | LINKS => vec![SHARED, BASE],
+        BASE | ACTIONS | LINKS => vec![SHARED],
+        HOME => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
-        FACES | LAB => vec![SHARED, BASE, LINKS, PARTS],
+        FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
         PANELS | TOOLS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
-        CLASS => vec![SHARED, BASE, LINKS, PARTS, FACES, WORKSHOP],
-        _ if NO_LESSONS.contains(&chunk) => vec![SHARED, BASE, LINKS, PARTS, FACES],
+        LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
+        COURSES => vec![SHARED, BASE, LINKS, PARTS, FACES, ANALYSIS],
+        CLASS => [wanted(WORKSHOP), vec![WORKSHOP]].concat(),
+        _ if NO_LESSONS.contains(&chunk) => [wanted(COURSES), vec![COURSES]].concat(),
         _ => match chunk.strip_suffix(LAB_OF) {
-            Some(lesson) => vec![SHARED, BASE, LINKS, PARTS, LAB, lesson],
+            Some(lesson) => [wanted(LAB), vec![LAB, lesson]].concat(),
             None => vec![SHARED],
         },
     }
@@ -187,12 +200,13 @@ fn wanted(chunk: &str) -> Vec<&str> {
 /// Whether any lesson may need a chunk at any moment, so that it is kept for when there is no network.
 /// Lessons, the lab and the workshop are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    is_reserved(chunk) && ![LAB, WORKSHOP].contains(&chunk)
+    is_reserved(chunk) && ![LAB, WORKSHOP, ANALYSIS, COURSES].contains(&chunk)
 }
 
 /// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.
 pub fn is_reserved(name: &str) -> bool {
-    [SHARED, BASE, PARTS, FACES, LAB].contains(&name) || NO_LESSONS.contains(&name)
+    [SHARED, BASE, PARTS, FACES, ANALYSIS, COURSES, LAB].contains(&name)
+        || NO_LESSONS.contains(&name)
 }
 
 /// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
@@ -278,8 +292,11 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["paxos_lab", "raft"], "paxos_lab raft");
         check(&["links", "tools"], LINKS);
         check(&["class", "workshop"], WORKSHOP);
-        check(&["home", "lab", "links"], BASE);
+        check(&["home", "lab"], BASE);
+        check(&["home", "lab", "links"], "base links");
         check(&["lab", "tools"], PARTS);
+        check(&["lab", "pages"], ANALYSIS);
+        check(&["class", "pages"], COURSES);
         check(&["panels", "raft", "tools"], "faces raft");
     }
 
@@ -295,7 +312,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["lab", "tools"], PARTS);
         check(&["links"], LINKS);
         check(&["paxos", "raft", "retry"], SHARED);
-        assert_eq!(homes(&["lab", WORKSHOP], true), PARTS);
+        assert_eq!(homes(&["lab", WORKSHOP], true), ANALYSIS);
         assert!(!is_for_all(WORKSHOP));
     }
 
@@ -335,7 +352,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         .into();
         let beside = super::chunks(&beside, |_| false);
         assert_eq!(needs(&beside, HOME), [BASE]);
-        assert_eq!(needs(&beside, LINKS), [BASE]);
+        assert_eq!(needs(&beside, LINKS), [""; 0]);
         assert_eq!(lessons(&chunks), ["raft"]);
         assert!(is_for_all(SHARED) && is_for_all("tools"));
         assert!(!is_for_all("raft") && !is_for_all("raft_lab") && !is_for_all(LAB));

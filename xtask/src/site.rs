@@ -147,6 +147,8 @@ fn start(public: &str, page: &Page) -> String {
     lines.extend([
         line("/", files(&[HOME, plan::HOME])),
         line("actions", files(&[plan::ACTIONS])),
+        line("links", files(&[plan::LINKS])),
+        line("tools", files(&[plan::TOOLS])),
         line("panels", files(&[plan::PANELS])),
         line("all", all.collect()),
     ]);
