@@ -42,11 +42,11 @@ impl Budget {
         match self {
             Self::First => 348 * 1024,
             Self::Link => 539 * 1024,
-            Self::Frame => 703 * 1024,
-            Self::Task => 731 * 1024,
-            Self::Whole => 892 * 1024,
+            Self::Frame => 688 * 1024,
+            Self::Task => 709 * 1024,
+            Self::Whole => 889 * 1024,
             Self::Further => 97 * 1024,
-            Self::Lab => 259 * 1024,
+            Self::Lab => 248 * 1024,
             Self::Workshop => 743 * 1000,
         }
     }

@@ -18,7 +18,7 @@ const PARTS: &str = "parts";
 const FACES: &str = "faces";
 /// The chunk for code that the lab shares with the pages, such as the checker of histories. No menu waits for it.
 const ANALYSIS: &str = "analysis";
-/// The chunk for code that only the pages and grading share.
+/// The chunk for code that the pages and grading share, with each other or as a copy.
 const COURSES: &str = "courses";
 /// The chunk of the home page.
 pub const HOME: &str = "home";
@@ -32,12 +32,12 @@ pub const WORKSHOP: &str = "workshop";
 pub const ACTIONS: &str = "actions";
 /// The chunk of menus, dialogs, presenter mode and frames.
 pub const TOOLS: &str = "tools";
+/// The chunk of the pages beside the lessons.
+const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 8] = [
-    HOME, ACTIONS, PANELS, LINKS, WORKSHOP, CLASS, "pages", TOOLS,
-];
+const NO_LESSONS: [&str; 8] = [HOME, ACTIONS, PANELS, LINKS, WORKSHOP, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -111,6 +111,16 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         // A shared link waits for this chunk, so it takes a copy of what it shares with the home page.
         if others.contains(HOME) && others.remove(LINKS) {
             homes.insert(LINKS);
+        }
+        // What the pages share with just one of these is copied, so that the other two do not wait for it.
+        let is_of_pages = |name: &&String| [PAGES, CLASS].contains(&name.as_str());
+        let rest = Vec::from_iter(others.iter().filter(|name| !is_of_pages(name)));
+        let sharer = [HOME, TOOLS, PANELS]
+            .into_iter()
+            .find(|name| rest == [name]);
+        if let Some(sharer) = sharer.filter(|_| others.len() > 1 && !has_variables(file)) {
+            others.clear();
+            homes.extend([sharer, COURSES]);
         }
         if !others.is_empty() {
             homes.insert(chunk_of(&others));
@@ -297,6 +307,8 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["lab", "tools"], PARTS);
         check(&["lab", "pages"], ANALYSIS);
         check(&["class", "pages"], COURSES);
+        check(&["pages", "tools"], "courses tools");
+        check(&["pages", "panels", "tools"], FACES);
         check(&["panels", "raft", "tools"], "faces raft");
     }
 
@@ -333,6 +345,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     #[test]
     fn variables_are_loaded_once() {
         assert_eq!(homes(&["paxos", "raft"], true), SHARED);
+        assert_eq!(homes(&["pages", "tools"], true), FACES);
         assert_eq!(homes(&["raft", "raft_lab"], true), "raft");
         assert_eq!(homes(&["class", "workshop"], true), WORKSHOP);
     }
@@ -344,7 +357,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         assert_eq!(needs(&chunks, "raft"), [SHARED]);
         assert_eq!(needs(&chunks, SHARED), [""; 0]);
         let beside: Pieces = [
-            ("of_home", set(&["home", "links", "tools"])),
+            ("of_home", set(&["home", "tools"])),
             ("of_links", set(&["links", "tools"])),
             ("split_home", set(&["home"])),
         ]
