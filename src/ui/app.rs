@@ -47,8 +47,8 @@ pub fn App() -> Html {
     });
     let page = match route {
         _ if detour.is_some() => Html::default(),
-        Route::Home => html! { <HomePage lang={settings.lang} /> },
-        Route::Lesson(_) if asks_designer(&hash) => html! { <DesignerPage /> },
+        Route::Home => html! { <ChunkPage is_designer=false /> },
+        Route::Lesson(_) if asks_designer(&hash) => html! { <ChunkPage key="designer" is_designer=true /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each address is a run of its own, and so a page of its own.
             html! { <OneLesson key={&*hash} {route} /> }
@@ -60,29 +60,24 @@ pub fn App() -> Html {
     html! { <ContextProvider<Prefs> context={prefs}><Deferred>{ page }</Deferred></ContextProvider<Prefs>> }
 }
 
-/// The properties of [`HomePage`].
+/// The properties of [`ChunkPage`].
 #[derive(PartialEq, Properties)]
-struct HomeProps {
-    lang: Lang,
+struct ChunkPageProps {
+    is_designer: bool,
 }
 
-/// The home page, once it has loaded.
+/// The home page or *Design a system*, once it has loaded. They share a component, since each one enlarges the first load.
 #[component]
-fn HomePage(props: &HomeProps) -> Html {
-    let coming = use_chunks(&[Chunk::Home]);
-    match HOME_SLOT.get() {
-        Some(home) => (home.page)(props.lang),
-        None => html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> },
-    }
-}
-
-/// The page *Design a system*, once it has loaded.
-#[component]
-fn DesignerPage() -> Html {
-    let coming = use_chunks(&[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions]);
-    match DESIGNER_SLOT.get().filter(|_| coming.is_none()) {
-        Some(designer) => (designer.page)(),
-        None => html! { <Shell class="page" title="">{ coming.unwrap_or_default() }</Shell> },
+fn ChunkPage(props: &ChunkPageProps) -> Html {
+    let lang = use_prefs().lang();
+    let coming = use_chunks(match props.is_designer {
+        true => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
+        false => &[Chunk::Home],
+    });
+    match (coming, DESIGNER_SLOT.get().filter(|_| props.is_designer), HOME_SLOT.get()) {
+        (None, Some(designer), _) => (designer.page)(),
+        (None, None, Some(home)) => (home.page)(lang),
+        (coming, ..) => html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> },
     }
 }
 

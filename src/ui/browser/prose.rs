@@ -87,8 +87,9 @@ pub fn prose_text(html: impl Into<AttrValue>) -> Html {
 /// Keeps a link to *Design a system* in the course, or the levels that are won there would not count.
 fn in_course(html: AttrValue) -> AttrValue {
     let linked = html.split_once("\"#/design\"").and_then(|(before, after)| {
-        let course = super::enrolment::course()?.replace('&', "&amp;").replace('"', "%22");
-        Some(format!("{before}\"#/design?course={course}\"{after}"))
+        // A browser escapes the quotes in an address.
+        let course = super::enrolment::course().filter(|course| !course.contains('"'))?;
+        Some([before, "\"#/design?course=", &course, "\"", after].concat())
     });
     linked.map_or(html, AttrValue::from)
 }
