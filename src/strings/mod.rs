@@ -14,6 +14,7 @@ mod lab;
 mod more;
 mod page;
 mod play;
+mod progress;
 mod storage;
 pub(crate) mod values;
 
@@ -25,6 +26,7 @@ pub use lab::LabStrings;
 pub use more::MoreStrings;
 pub use page::Strings;
 pub use play::PlayStrings;
+pub use progress::ProgressStrings;
 pub use storage::StorageStrings;
 
 /// Declares a table of strings and its contents in each language.
@@ -73,7 +75,7 @@ mod tests {
         };
         let all = page::TABLE.iter().chain(home::TABLE).chain(more::TABLE);
         let all = all.chain(history::TABLE).chain(storage::TABLE).chain(super::play::TABLE).chain(actions::TABLE);
-        for (name, en, zh) in all.chain(lab::TABLE).chain(diagrams::TABLE) {
+        for (name, en, zh) in all.chain(lab::TABLE).chain(diagrams::TABLE).chain(super::progress::TABLE) {
             assert!(!en.is_empty() && !zh.is_empty(), "{name} is empty");
             assert_eq!(places(en), places(zh), "{name} has other places in Chinese");
         }

@@ -110,7 +110,8 @@ export default {
     await lesson.toCard('heal');
     await lesson.onward();
     const end = page.locator('.story__end');
-    assert.match(await end.innerText(), /What you can defend now[^]*Going further: [^]*Task: [^]*Task: [^]*Build the rule: [^]*Next lesson: /);
+    assert.match(await end.innerText(), /What you can defend now[^]*Task: [^]*Task: [^]*Build the rule: [^]*Next lesson: /);
+    assert.match(await page.locator('.story__onward').innerText(), /^Next story: /);
     const sentences = (await end.locator('.prose').innerText()).split(/[.](?:\s|$)/).filter(Boolean);
     assert.equal(sentences.length, 3, 'it is said in three sentences');
     const solved = await page.evaluate(() => localStorage.getItem('netsplit.solved.raft'));
@@ -118,8 +119,7 @@ export default {
     await end.getByRole('button', { name: 'Task: ' }).first().click();
     await page.locator('#panel-tasks .task').first().waitFor();
     await lesson.show('story');
-    assert.equal(await page.locator('.story__onward').innerText(), 'Restart the story');
-    await page.locator('.story__onward').click();
+    await lesson.button('Restart the story').click();
     await page.waitForFunction(() => document.querySelector('.story__step')?.dataset.story === 'boot');
   },
 

@@ -6,6 +6,7 @@ mod question;
 pub(super) mod reading;
 pub(super) mod setup;
 pub(super) mod story;
+mod story_end;
 pub(super) mod tabs;
 pub(super) mod tasks;
 pub(super) mod tracks;

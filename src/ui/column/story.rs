@@ -2,17 +2,15 @@
 
 use super::predict::prediction_card;
 use super::question::question;
-use super::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
+use super::story_end;
 use crate::i18n::{Lang, Text, fill};
-use crate::lessons;
-use crate::session::{Haste, PredictionView, StoryView, TaskView, asked_rule};
+use crate::session::{Haste, PredictionView, StoryView, TaskView};
 use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::prose::{Prose, prose_text, reading_ms};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use crate::ui::model::cards::next_card;
-use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -20,7 +18,6 @@ use web_sys::js_sys::Date;
 use yew::prelude::*;
 
 static RETURN: Text = Text::new("Back to the story", "回到讲解");
-static NEXT_STORY: Text = Text::new("Going further: {0}", "进阶：{0}");
 
 /// What the story shows.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
@@ -155,14 +152,22 @@ pub struct Cards {
     progress: fn(&Strings, &Props, usize) -> Html,
     pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Act>) -> Html,
     ahead: fn(&Strings, &Props) -> &'static str,
+    next: fn(Lang, &Props) -> Html,
     reading_ms: fn(&Props, usize) -> f64,
 }
 
 /// Filled by the chunk `actions`.
 pub(in crate::ui) static CARDS_SLOT: Slot<Cards> = Slot::new();
 
-pub(crate) static CARDS: Cards =
-    Cards { watched, card, progress, question: prediction_card, ahead, reading_ms: card_reading_ms };
+pub(crate) static CARDS: Cards = Cards {
+    watched,
+    card,
+    progress,
+    question: prediction_card,
+    ahead,
+    next: story_end::next,
+    reading_ms: card_reading_ms,
+};
 
 /// What stands in the story's place while a stored run is watched.
 fn watched(strings: &Strings, props: &Props) -> Option<Html> {
@@ -178,7 +183,7 @@ fn card(lang: Lang, props: &Props, place: Option<usize>) -> Option<Html> {
     let step = place.and_then(|place| props.story.get(place));
     match (props.showing, step) {
         (Showing::Without(card), _) => Some(section(props, &format!("without.{card}"))),
-        (Showing::Summary, Some(last)) => Some(end(lang, props, last)),
+        (Showing::Summary, Some(last)) => Some(story_end::summary(lang, props, last)),
         (_, step) => Some(one_step(Strings::of(lang), props, step?)),
     }
 }
@@ -312,67 +317,6 @@ fn prompt(strings: &Strings, props: &Props, step: &StoryView) -> Html {
     }
 }
 
-/// How many tasks the end of a story offers.
-const TASKS_OFFERED: usize = 2;
-
-/// The end of a story: the claims that the reader can now defend, and where to go next.
-fn end(lang: Lang, props: &Props, last: &StoryView) -> Html {
-    let strings = Strings::of(lang);
-    let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
-        return Html::default();
-    };
-    let After { lesson, tasks, variant, track, on_tab } = &props.after;
-    let open = |tab: &'static str, words: String| {
-        let press = on_tab.reform(move |_: MouseEvent| tab);
-        html! { <li><button type="button" class="btn" onclick={press}>{ words }</button></li> }
-    };
-    // Unsolved tasks come first.
-    let (rules, tasks): (Vec<_>, Vec<_>) = (tasks.iter()).partition(|task| asked_rule(task.id).is_some());
-    let (solved, new): (Vec<_>, Vec<_>) = tasks.into_iter().partition(|task| task.solved.is_some());
-    let tasks = new.into_iter().chain(solved).take(TASKS_OFFERED);
-    let tasks = tasks.map(|task| {
-        let title = props.prose.title(&format!("task.{}", task.id));
-        open(TASKS_TAB, fill(strings.actions().end_task, &[&title]))
-    });
-    let build = rules.first().map(|task| {
-        let title = props.prose.title(&format!("task.{}", task.id));
-        open(BUILD_TAB, fill(strings.actions().end_build, &[&title]))
-    });
-    let variant = variant.map(|name| open(VARIANTS_TAB, fill(strings.actions().end_variant, &[name.get(lang)])));
-    let track = track.clone().map(|(title, act)| {
-        let press = props.on.reform(move |_: MouseEvent| act.clone());
-        let words = fill(NEXT_STORY.get(lang), &[title.get(lang)]);
-        html! { <li><button type="button" class="btn" onclick={press}>{ words }</button></li> }
-    });
-    html! {
-        <section class="story__end" tabindex="-1" aria-label={title}>
-            <h2>{ title }</h2>
-            { prose_text(html) }
-            <ul>
-                { track }
-                { for tasks }
-                { for build.or(variant) }
-                { next_lesson(lang, lesson) }
-            </ul>
-        </section>
-    }
-}
-
-/// The way to the lesson that comes next; from the last one, to the map; in a teacher's course, back to that.
-fn next_lesson(lang: Lang, lesson: &str) -> Html {
-    let strings = Strings::of(lang);
-    let mut abouts = lessons::abouts().iter().skip_while(|about| about.id != lesson);
-    let (address, words) = match (abouts.nth(1), crate::ui::browser::enrolment::course()) {
-        (_, Some(course)) => (format!("#/course?{course}"), strings.course.to_owned()),
-        (Some(next), None) => {
-            let words = fill(strings.actions().end_lesson, &[next.title.get(lang)]);
-            (LessonRoute::start(next.id).hash(), words)
-        }
-        (None, None) => ("#/".to_owned(), strings.lesson_map.to_owned()),
-    };
-    html! { <li><a class="btn" href={address}>{ words }{ icon(Sign::Onward) }</a></li> }
-}
-
 /// The two buttons that turn the story. They are always in the same place.
 fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
     let strings = Strings::of(lang);
@@ -380,13 +324,12 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
         (_, Showing::Without(_)) => (RETURN.get(lang), Sign::Onward, Act::Continue),
         (Way::Driven(_), _) => (strings.pause, Sign::Pause, Act::Pause),
         (Way::Stuck(true), _) => (strings.story_repair, Sign::Onward, Act::Repair),
-        (Way::Stuck(false), _) | (_, Showing::Summary) => (strings.story_again, Sign::Restart, Act::Rerun),
+        (Way::Stuck(false), _) => (strings.story_again, Sign::Restart, Act::Rerun),
         (Way::Asks(false), _) => (strings.story_question, Sign::Onward, Act::Continue),
         _ if is_opening => (strings.story_begin, Sign::Onward, Act::Continue),
         _ => (strings.story_continue, Sign::Onward, Act::Continue),
     };
-    // While a question or the summary is shown, something else is the thing to press.
-    let is_aside = props.showing == Showing::Summary || props.asked.is_some();
+    let next = CARDS_SLOT.get().filter(|_| props.showing == Showing::Summary && !matches!(props.way, Way::Driven(_)));
     let reached = props.story.iter().filter(|step| step.reached.is_some()).count();
     let is_first = reached < 2 && props.showing == Showing::Latest && props.asked.is_none();
     html! {
@@ -397,10 +340,15 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
                     { icon(Sign::Backward) }
                 </button>
             }
-            <button type="button" class={classes!("btn", "story__onward", (!is_aside).then_some("btn--primary"))}
-                title={strings.story_key} onclick={props.on.reform(move |_: MouseEvent| act.clone())}>
-                { name }{ icon(sign) }
-            </button>
+            if let Some(cards) = next {
+                { (cards.next)(lang, props) }
+            } else {
+                // While a question is shown, its options are the thing to press.
+                <button type="button" class={classes!("btn", "story__onward", props.asked.is_none().then_some("btn--primary"))}
+                    title={strings.story_key} onclick={props.on.reform(move |_: MouseEvent| act.clone())}>
+                    { name }{ icon(sign) }
+                </button>
+            }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::model::act::Act;
-use crate::ui::model::stories::{is_withheld, running_demonstration, story_params};
+use crate::ui::model::stories::{is_offered_in, is_withheld, running_demonstration, story_params};
 use crate::ui::site::map;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub fn next_track(props: &Props) -> Option<(&'static Track, Act)> {
     let (all, specs) = (tracks(props.lesson), props.specs.0);
     let here = all.iter().position(|track| is_running(&props.params, specs, track))?;
     let is_taken = |place: &usize| match (&props.course, stories(props.lesson).get(*place)) {
-        (Some(course), Some(story)) => course.has_story(story.name) && !is_withheld(course, props.lesson, story.name),
+        (Some(course), Some(story)) => is_offered_in(course, props.lesson, story.name),
         _ => true,
     };
     let track = &all[(here + 1..all.len()).find(is_taken)?];

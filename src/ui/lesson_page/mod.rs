@@ -2,6 +2,7 @@
 
 pub(super) mod actions_chunk;
 mod blank;
+mod bookmark;
 mod contrast;
 mod controls;
 mod deadline;

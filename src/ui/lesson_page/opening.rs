@@ -4,7 +4,7 @@ use super::actions_chunk::ACTIONS_SLOT;
 use super::deadline::Deadline;
 use super::{LessonPage, Links, Mode, Msg, Props, Words, sharing};
 use crate::homework::course::Part;
-use crate::i18n::Lang;
+use crate::i18n::{Lang, fill};
 use crate::lessons::{Opening, living_run, stories};
 use crate::scene::{Chart, Stretch};
 use crate::session::{LinkError, ParamError, Params, Session, TaskView, asked_rule};
@@ -17,10 +17,12 @@ use crate::ui::browser::site_url;
 use crate::ui::browser::texts;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{Arrival, Event, Modes};
-use crate::ui::model::route::{LessonRoute, asked_story, asks_playground};
+use crate::ui::model::route::{CARD, LessonRoute, asked, asked_story, asks_playground};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::run::cell;
+use crate::ui::model::walk::walk_to;
 use crate::ui::stage::timeline::LanesQuery;
+use crate::ui::widgets::notices::Tone;
 use kit::session::Playable;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -61,7 +63,9 @@ pub type Opened = (Modes, Option<LinkError>);
 
 /// Whether an address opens a lesson that plays by itself, unless the reader wants lessons to open `from_start`.
 pub fn autoplays(route: &LessonRoute, from_start: bool) -> bool {
-    let is_asked_for = route.brings_run() || route.embed || route.task.is_some() || asks_playground(&site_url::asked());
+    let hash = site_url::asked();
+    let asks_place = asks_playground(&hash) || asked(&hash, CARD).is_some();
+    let is_asked_for = route.brings_run() || route.embed || route.task.is_some() || asks_place;
     !(from_start || is_asked_for) && story(route).is_none() && enrolment::own().is_none()
 }
 
@@ -95,9 +99,9 @@ pub fn open_asked(props: &Props, entry: Option<&str>) -> Opened {
 fn story(route: &LessonRoute) -> Option<usize> {
     let (hash, course) = (site_url::asked(), course(route));
     let names = || stories(&route.id).iter().map(|story| story.name);
-    let asked = names().position(|name| Some(name) == asked_story(&hash));
+    let named = names().position(|name| Some(name) == asked_story(&hash));
     let taken = || names().position(|name| course.as_ref().is_none_or(|it| it.has_story(name)));
-    asked.or_else(|| taken().filter(|place| *place > 0))
+    named.or_else(|| taken().filter(|place| *place > 0))
 }
 
 /// An autoplaying run of a lesson.
@@ -147,7 +151,11 @@ fn open(props: &Props) -> (Option<RunCell>, Option<LinkError>) {
                 None if props.route.embed && !asks_playground(&site_url::asked()) => defaults,
                 None => entry.first_params(),
             };
-            anew(entry, first, props.route.task.as_deref()).map(cell).map_err(|_| LinkError::Refused)
+            let mut run = anew(entry, first, props.route.task.as_deref());
+            if let (Ok(run), Some(card)) = (&mut run, asked(&site_url::asked(), CARD)) {
+                walk_to(&mut **run, card);
+            }
+            run.map(cell).map_err(|_| LinkError::Refused)
         }
     };
     match opened {
@@ -165,10 +173,9 @@ fn open(props: &Props) -> (Option<RunCell>, Option<LinkError>) {
 fn anew(entry: &Opening, first: Params, task: Option<&str>) -> Result<Box<dyn Session>, ParamError> {
     let run = (entry.open)(first, enrolment::seed(FIRST_SEED))?;
     let tasks = run.tasks();
-    let mut asked = tasks.iter();
     // To set up a task that asks for a rule would give the rule away.
     let is_asked = |view: &&TaskView| Some(view.id) == task && !view.fits && asked_rule(view.id).is_none();
-    match asked.find(is_asked) {
+    match tasks.iter().find(is_asked) {
         Some(view) => {
             let defaults = Params::defaults(entry.params);
             (entry.open)(defaults.with_each(entry.params, view.params)?, run.seed())
@@ -192,7 +199,17 @@ impl LessonPage {
             self.set_stops();
             self.enter_playground();
         }
+        if !resume::is_kept() {
+            self.report_unknown_card();
+        }
         self.keep_moments();
+    }
+
+    fn report_unknown_card(&mut self) -> Option<()> {
+        let hash = site_url::asked();
+        let card = asked(&hash, CARD)?;
+        let is_known = self.run.as_ref()?.borrow().story().iter().any(|it| it.id == card);
+        (!is_known).then(|| self.notify(Tone::Info, fill(self.prefs.strings().actions().card_unknown, &[card])))
     }
 
     /// Scrolls to and focuses what the last action asked for.

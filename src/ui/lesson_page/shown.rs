@@ -115,6 +115,7 @@ impl LessonPage {
         let strings = self.prefs.strings();
         self.shown.facts = facts(&**run.borrow(), &self.shown.staging.scene, strings);
         self.refresh_free_play(&**run.borrow());
+        self.keep_bookmark();
     }
 
     fn refresh_news(&mut self, run: &mut dyn Session) {

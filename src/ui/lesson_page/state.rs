@@ -7,6 +7,7 @@ use crate::session::{Drive, EventRow, LinkError};
 use crate::sim::{Input, Micros, NodeId};
 use crate::ui::browser::resume::Keeper;
 use crate::ui::model::act::Thing;
+use crate::ui::model::story_progress::Standing;
 use crate::ui::widgets::notices::Notice;
 use std::rc::Rc;
 use yew::AttrValue;
@@ -41,6 +42,8 @@ pub struct StoryState {
     pub question_seen: bool,
     /// True when the run stops where a property breaks.
     pub stops: bool,
+    /// The reader's place, as it was last stored.
+    pub visit: Option<Standing>,
 }
 
 /// What is open.

@@ -27,3 +27,7 @@ pub mod sharer_note;
 pub mod stage_tool;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod stories;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod story_progress;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod walk;

@@ -157,14 +157,22 @@ pub fn only_lang(query: &str) -> Option<Lang> {
 
 /// The story that a lesson's address asks for: `#/lesson/locks?story=redlock`.
 pub fn asked_story(hash: &str) -> Option<&str> {
-    name(hash.split_once('?')?.1, "story")
+    asked(hash, "story")
+}
+
+/// The key of the card at which a story opens: `#/lesson/retry?story=lost&card=lost-reply`.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) const CARD: &str = "card";
+
+/// The name that an address gives under this key.
+pub(in crate::ui) fn asked<'a>(hash: &'a str, key: &str) -> Option<&'a str> {
+    name(hash.split_once('?')?.1, key)
 }
 
 /// Whether a lesson's address asks for its playground: `#/lesson/raft?play=1`.
 #[cfg(target_arch = "wasm32")]
 pub(in crate::ui) fn asks_playground(hash: &str) -> bool {
-    let query = hash.split_once('?').map_or("", |(_, query)| query);
-    name(query, "play").is_some_and(|on| on != "0")
+    asked(hash, "play").is_some_and(|on| on != "0")
 }
 
 impl LessonRoute {
@@ -200,10 +208,21 @@ impl LessonRoute {
 
     /// The hash of this route at one of the lesson's stories.
     pub fn story_hash(&self, story: &str) -> String {
+        self.hash_with(&format!("story={story}"))
+    }
+
+    /// The same at one of that story's cards.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(in crate::ui) fn card_hash(&self, story: &str, card: &str) -> String {
+        self.hash_with(&format!("story={story}&{CARD}={card}"))
+    }
+
+    /// The hash of this route with more in its query. That comes first, since a course takes all that follows it.
+    pub(in crate::ui) fn hash_with(&self, more: &str) -> String {
         let hash = self.hash();
         match hash.split_once('?') {
-            Some((path, query)) => format!("{path}?story={story}&{query}"),
-            None => format!("{hash}?story={story}"),
+            Some((path, query)) => format!("{path}?{more}&{query}"),
+            None => format!("{hash}?{more}"),
         }
     }
 }
@@ -281,6 +300,9 @@ mod tests {
         let hash = route.story_hash("redlock");
         assert_eq!(asked_story(&hash), Some("redlock"));
         assert_eq!(asked_story(&route.hash()), None);
+        let at_card = route.card_hash("redlock", "jump");
+        assert_eq!((asked_story(&at_card), asked(&at_card, CARD)), (Some("redlock"), Some("jump")));
+        assert_eq!(Route::parse(&at_card), Route::parse(&hash));
         assert_eq!(Route::parse(&hash), Route::Lesson(route));
     }
 

@@ -113,8 +113,12 @@ pub fn is_withheld(course: &Part, lesson: &str, name: &str) -> bool {
 
 /// Whether a course has a story, and does not withhold it.
 pub fn is_offered(syllabus: &Syllabus, lesson: &str, name: &str) -> bool {
-    let course = Part::of(&syllabus.query(), lesson);
-    course.is_some_and(|it| it.has_story(name) && !is_withheld(&it, lesson, name))
+    Part::of(&syllabus.query(), lesson).is_some_and(|it| is_offered_in(&it, lesson, name))
+}
+
+/// The same, given the course's part of that lesson.
+pub fn is_offered_in(course: &Part, lesson: &str, name: &str) -> bool {
+    course.has_story(name) && !is_withheld(course, lesson, name)
 }
 
 #[cfg(all(test, not(feature = "split")))]

@@ -13,6 +13,7 @@ use crate::ui::model::route::LessonRoute;
 use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap};
 use crate::ui::site::offline::KeepOffline;
 use crate::ui::site::shell::Shell;
+use crate::ui::site::story_progress::{Resume, progress};
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/home.css");
@@ -46,6 +47,7 @@ fn home(lang: Lang) -> Html {
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
                 // The build makes the page's description of it.
                 <p class="hero__more" hidden=true>{ HomeStrings::of(lang).promise_more }</p>
+                <Onward {lang} />
                 <Deferred><FirstGlimpse {lang} /></Deferred>
             </section>
             <Deferred><LessonMap {lang} /></Deferred>
@@ -53,6 +55,12 @@ fn home(lang: Lang) -> Html {
             <KeepOffline />
         </Shell>
     }
+}
+
+#[component]
+fn Onward(props: &GlimpseProps) -> Html {
+    let draw = use_force_update();
+    html! { <Resume lang={props.lang} progress={progress()} on_change={move |()| draw.force_update()} /> }
 }
 
 /// The run of the first lesson, once that lesson has loaded.

@@ -9,3 +9,4 @@ pub mod progress;
 pub mod qr_code;
 pub mod share;
 pub mod shell;
+pub mod story_progress;

@@ -12,6 +12,7 @@ use crate::ui::browser::{enrolment, storage};
 use crate::ui::site::hand_in::{name, set_name};
 use crate::ui::site::map::LAST_COURSE;
 use crate::ui::site::progress::{keep, solved_before};
+use crate::ui::site::story_progress;
 
 /// The result of importing a file.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -149,6 +150,7 @@ pub fn forget() {
         storage::remove_all(start);
     }
     assignments::forget();
+    story_progress::forget();
     set_name("");
     set_course("");
 }

@@ -1,0 +1,87 @@
+//! The end of a story: its summary, and where to go next. Part of the chunk `actions`.
+
+use super::story::{After, Props};
+use super::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
+use crate::i18n::{Lang, Text, fill};
+use crate::lessons;
+use crate::session::{StoryView, asked_rule};
+use crate::strings::Strings;
+use crate::ui::browser::enrolment;
+use crate::ui::browser::prose::prose_text;
+use crate::ui::model::act::Act;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+static NEXT_STORY: Text = Text::new("Next story: {0}", "下一个故事：{0}");
+
+/// How many tasks the end of a story offers.
+const TASKS_OFFERED: usize = 2;
+
+/// The claims that the reader can now defend, and the ways on besides [`next`].
+pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
+    let strings = Strings::of(lang);
+    let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
+        return Html::default();
+    };
+    let After { lesson, tasks, variant, track, on_tab } = &props.after;
+    let open = |tab: &'static str, words: String| {
+        let press = on_tab.reform(move |_: MouseEvent| tab);
+        html! { <li><button type="button" class="btn" onclick={press}>{ words }</button></li> }
+    };
+    // Unsolved tasks come first.
+    let (rules, tasks): (Vec<_>, Vec<_>) = (tasks.iter()).partition(|task| asked_rule(task.id).is_some());
+    let (solved, new): (Vec<_>, Vec<_>) = tasks.into_iter().partition(|task| task.solved.is_some());
+    let tasks = new.into_iter().chain(solved).take(TASKS_OFFERED);
+    let tasks = tasks.map(|task| {
+        let title = props.prose.title(&format!("task.{}", task.id));
+        open(TASKS_TAB, fill(strings.actions().end_task, &[&title]))
+    });
+    let build = rules.first().map(|task| {
+        let title = props.prose.title(&format!("task.{}", task.id));
+        open(BUILD_TAB, fill(strings.actions().end_build, &[&title]))
+    });
+    let variant = variant.map(|name| open(VARIANTS_TAB, fill(strings.actions().end_variant, &[name.get(lang)])));
+    html! {
+        <section class="story__end" tabindex="-1" aria-label={title}>
+            <h2>{ title }</h2>
+            { prose_text(html) }
+            <ul>
+                { for tasks }
+                { for build.or(variant) }
+                if track.is_some() { <li>{ next_lesson(lang, lesson, "btn") }</li> }
+                <li><button type="button" class="btn btn--quiet" data-role="restart-story" onclick={props.on.reform(|_: MouseEvent| Act::Rerun)}>
+                    { icon(Sign::Restart) }{ strings.story_again }
+                </button></li>
+            </ul>
+        </section>
+    }
+}
+
+/// What takes the place of *Continue*: the next story, or after the last one the next lesson.
+pub fn next(lang: Lang, props: &Props) -> Html {
+    let class = "btn btn--primary story__onward story__next";
+    let Some((title, act)) = props.after.track.clone() else {
+        return next_lesson(lang, props.after.lesson, class);
+    };
+    html! {
+        <button type="button" {class} onclick={props.on.reform(move |_: MouseEvent| act.clone())}>
+            { fill(NEXT_STORY.get(lang), &[title.get(lang)]) }{ icon(Sign::Onward) }
+        </button>
+    }
+}
+
+/// The way to the lesson that comes next; from the last one, to the map; in a teacher's course, back to that.
+fn next_lesson(lang: Lang, lesson: &str, class: &'static str) -> Html {
+    let strings = Strings::of(lang);
+    let mut abouts = lessons::abouts().iter().skip_while(|about| about.id != lesson);
+    let (address, words) = match (abouts.nth(1), enrolment::course()) {
+        (_, Some(course)) => (format!("#/course?{course}"), strings.course.to_owned()),
+        (Some(next), None) => {
+            let words = fill(strings.actions().end_lesson, &[next.title.get(lang)]);
+            (LessonRoute::start(next.id).hash(), words)
+        }
+        (None, None) => ("#/".to_owned(), strings.lesson_map.to_owned()),
+    };
+    html! { <a {class} href={address}>{ words }{ icon(Sign::Onward) }</a> }
+}

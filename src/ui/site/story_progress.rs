@@ -1,0 +1,131 @@
+//! The stories that were read in this browser: keeping them, and the way back into the latest.
+
+use super::map::LAST_COURSE;
+use crate::homework::course::Part;
+use crate::i18n::{Lang, fill};
+use crate::lessons::{abouts, position, story_title};
+use crate::strings::ProgressStrings;
+use crate::ui::browser::storage;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::model::stories::is_offered_in;
+use crate::ui::model::story_progress::{Standing, StoryId, StoryProgress};
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+const KEY: &str = "stories";
+
+fn stored() -> String {
+    storage::get(KEY).unwrap_or_default()
+}
+
+pub fn progress() -> StoryProgress {
+    StoryProgress::read(&stored())
+}
+
+/// Where the browser refuses, the progress lasts as long as the page.
+pub fn keep_visit(visit: Standing) {
+    storage::set(KEY, &StoryProgress::stored_after(&stored(), visit));
+}
+
+pub fn forget() {
+    storage::set(KEY, "");
+}
+
+/// The address of a story, at its bookmark if it has one.
+pub fn address(standing: &Standing, course: Option<&str>) -> String {
+    let route = LessonRoute { course: course.map(str::to_owned), ..LessonRoute::start(standing.story.lesson) };
+    match &standing.bookmark {
+        Some(bookmark) => route.card_hash(standing.story.name(), &bookmark.card),
+        None => route.story_hash(standing.story.name()),
+    }
+}
+
+/// The stories that a course offers, or all without one.
+fn offered(course: Option<&str>) -> Vec<StoryId> {
+    let is_offered = |story: &StoryId| {
+        let part = |query| Part::of(query, story.lesson);
+        course.is_none_or(|query| part(query).is_some_and(|it| is_offered_in(&it, story.lesson, story.name())))
+    };
+    StoryId::all().filter(is_offered).collect()
+}
+
+/// The properties of [`Resume`].
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub lang: Lang,
+    /// The query of the course whose stories alone count.
+    #[prop_or_default]
+    pub course: Option<AttrValue>,
+    /// What stands there for a reader who has no story to go on with.
+    #[prop_or_default]
+    pub children: Html,
+    /// Called when the progress was cleared or brought back.
+    pub on_change: Callback<()>,
+    /// It is a property, so that a change draws the component again.
+    pub progress: StoryProgress,
+}
+
+/// *Continue*, how many stories are finished, and the button that clears all that.
+#[component]
+pub fn Resume(props: &Props) -> Html {
+    let (progress, strings) = (&props.progress, ProgressStrings::of(props.lang));
+    let cleared = use_state(|| None::<String>);
+    let among = offered(props.course.as_deref());
+    // Tasks count only in their course, so a story that was left in one goes on there.
+    let last_course = || {
+        let latest = progress.latest().filter(|it| it.is_in_course)?;
+        storage::get(LAST_COURSE).filter(|query| offered(Some(query)).contains(&latest.story))
+    };
+    let in_course = props.course.as_deref().map(str::to_owned).or_else(last_course);
+    let in_course = in_course.and_then(|query| Some((progress.onward(&offered(Some(&query)))?, Some(query))));
+    let onward = in_course.or_else(|| Some((progress.onward(&among).filter(|_| props.course.is_none())?, None)));
+    let counts = [progress.finished(among.iter().copied()), among.len()].map(|count| count.to_string());
+    let is_begun = among.iter().any(|story| progress.of(*story) != Standing::new(*story));
+    let can_undo = cleared.is_some() && !is_begun;
+    let toggle = {
+        let (cleared, on_change) = (cleared.clone(), props.on_change.clone());
+        move |_: MouseEvent| {
+            let before = stored();
+            storage::set(KEY, cleared.as_deref().filter(|_| can_undo).unwrap_or_default());
+            cleared.set((!can_undo).then_some(before));
+            on_change.emit(());
+        }
+    };
+    html! {
+        <div class="resume" data-role="resume">
+            { onward.as_ref().map_or_else(|| props.children.clone(), |(it, course)| link(it, course.as_deref(), props.lang)) }
+            <p>
+                { onward.as_ref().map(|(it, _)| place(it, props.lang)) }
+                <span role="status">
+                    if can_undo { { strings.cleared } } else if is_begun { { fill(strings.finished, &[&counts[0], &counts[1]]) } }
+                </span>
+                // It clears the stories of every lesson, so a course does not offer it.
+                if (is_begun || can_undo) && props.course.is_none() {
+                    { " " }<button type="button" class="btn btn--link" onclick={toggle}>
+                        { if can_undo { strings.undo } else { strings.clear } }
+                    </button>
+                }
+            </p>
+        </div>
+    }
+}
+
+fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {
+    let title = position(standing.story.lesson).map_or("", |place| abouts()[place].title.get(lang));
+    html! {
+        <a class="btn btn--primary btn--large" href={address(standing, course)} data-role="continue">
+            { fill(ProgressStrings::of(lang).onward, &[title]) }{ icon(Sign::Onward) }
+        </a>
+    }
+}
+
+/// "Repairing a log, card 4 of 9".
+fn place(standing: &Standing, lang: Lang) -> Html {
+    let (story, strings) = (standing.story, ProgressStrings::of(lang));
+    let title = position(story.lesson).map_or("", |lesson| story_title(abouts()[lesson], story.place, lang));
+    let words = match &standing.bookmark {
+        Some(it) => fill(strings.at_card, &[title, &it.number.to_string(), &it.count.to_string()]),
+        None => fill(strings.next_story, &[title]),
+    };
+    html! { <strong>{ words }</strong> }
+}
