@@ -1,8 +1,8 @@
 //! Natively, renders the lessons' prose to the table behind `lessons::prose`. The page fetches its prose, so for wasm
 //! this only lists the files that the tests include, and an edit of prose compiles nothing. For both it lists the
-//! links of stored runs, and the terms for the map's search.
+//! links of stored runs, the terms for the map's search, and the pictures of its tiles.
 
-use netsplit_press::{indexes, prose, records, sources, stored_run_sources, stored_runs, texts};
+use netsplit_press::{indexes, prose, records, sources, stored_run_sources, stored_runs, texts, tile_pictures};
 use std::path::Path;
 use std::{env, fs, process};
 
@@ -26,11 +26,13 @@ fn run() -> Result<(), String> {
         ("prose.rs", prose::tables(&texts(lessons)?))
     };
     let (index, index_files) = indexes(lessons)?;
-    for source in stored_run_sources(lessons)?.into_iter().chain(index_files) {
+    let (tiles, tile_files) = tile_pictures(lessons)?;
+    for source in stored_run_sources(lessons)?.into_iter().chain(index_files).chain(tile_files) {
         println!("cargo::rerun-if-changed={}", source.display());
     }
     let out = env::var("OUT_DIR").map_err(|error| format!("OUT_DIR: {error}"))?;
-    for (name, table) in [(name, table), ("stored.rs", stored_runs(lessons)?), ("index.rs", index)] {
+    for (name, table) in [(name, table), ("stored.rs", stored_runs(lessons)?), ("index.rs", index), ("tiles.rs", tiles)]
+    {
         let path = Path::new(&out).join(name);
         fs::write(&path, table).map_err(|error| format!("{}: {error}", path.display()))?;
     }

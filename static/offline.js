@@ -15,7 +15,6 @@ const ALL = new URL('everything', ROOT).href;
 const AT_ONCE = 4;
 // What stands in the names of files that never change under that name.
 const HASH = /-[0-9a-f]{8,16}((_bg)?\.\w+)$/;
-const NO_PICTURE = '<svg xmlns="http://www.w3.org/2000/svg"/>';
 // The files that are on their way into the cache, by their addresses.
 const coming = new Map();
 // How long the network may take where there is a kept copy, and for how long it is not waited for again after that.
@@ -186,8 +185,6 @@ async function forgetOthers() {
 async function answer(request, url) {
   if (HASH.test(url.pathname)) return unchanging(request);
   const saved = await savedFor(request, url);
-  // The map does without the pictures that were never seen.
-  if (!saved && request.destination === 'image') return fetch(request).catch(() => new Response(NO_PICTURE, { headers: { 'content-type': 'image/svg+xml' } }));
   if (!saved) return fetch(request);
   const fresh = fetch(request).then(async (response) => {
     // A host can stall in the middle of a file, too.

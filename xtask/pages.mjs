@@ -1,8 +1,8 @@
 // Opens the built site in a browser and keeps what each address shows first: `node pages.mjs DIST OUT LESSON...`.
 //
 // For the home page and for each lesson, in each language, it writes OUT/<name>.<language>.html, whose first lines
-// are the title, the description and the minutes that it takes, DIST/pictures/<name>.<language>.png, the picture
-// that a chat or a search engine shows of it, and DIST/pictures/<name>.svg, its picture on the map.
+// are the title, the description and the minutes that it takes, and DIST/pictures/<name>.<language>.png, the picture
+// that a chat or a search engine shows of it.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,10 +13,6 @@ const [dist, out, ...lessons] = process.argv.slice(2);
 const LANGUAGES = ['en', 'zh-CN'];
 const SCREEN = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
-/** What stands for the folder of the site's files until a page is written that knows it. */
-const ROOT = '@root/';
-/** What the look of a shape depends on, and what it is where nothing is said. */
-const LOOKS = [['fill', 'rgb(0, 0, 0)'], ['stroke', 'none'], ['stroke-width', '1px'], ['stroke-dasharray', 'none'], ['stroke-linecap', 'butt'], ['opacity', '1']];
 /** What Open Graph's readers show at its full size. */
 const CARD = { width: 1200, height: 630 };
 
@@ -43,10 +39,12 @@ async function inLanguage(lang) {
     serviceWorkers: 'block',
   });
   const page = await context.newPage();
+  await page.goto(`${site.address}#/guide`);
+  await page.waitForSelector('.tile');
+  const abouts = await page.evaluate(listedLessons);
   await page.goto(site.address);
-  await page.waitForSelector('.map .map__lesson');
-  await page.waitForSelector('.glimpse svg');
-  const abouts = await page.evaluate(lessonsOnMap);
+  await page.waitForSelector('.map .tile');
+  await page.waitForSelector('.glimpse .stage svg');
   const home = await page.evaluate(() => ({
     title: document.title,
     description: document.querySelector('.hero__more').textContent,
@@ -58,7 +56,7 @@ async function inLanguage(lang) {
     await page.reload();
     await page.waitForSelector('.lesson .prose');
     const about = abouts[id];
-    if (!about) throw new Error(`The map does not list ${id}.`);
+    if (!about) throw new Error(`The page of guides does not list ${id}.`);
     await keep(page, id, lang, { ...about, title: await page.title() });
   }
   await context.close();
@@ -71,18 +69,18 @@ async function touchIcon() {
   await page.screenshot({ path: join(dist, 'pictures', 'icon.png') });
 }
 
-/** What the map says of each lesson. */
-function lessonsOnMap() {
+/** What the page of guides says of each lesson. */
+function listedLessons() {
   const text = (node, selector) => node.querySelector(selector).textContent.trim();
   const about = (node) => [
-    node.getAttribute('href').split('/').pop(),
+    node.dataset.lesson,
     {
-      heading: node.querySelector('.map__title').firstChild.textContent,
-      description: text(node, '.map__summary'),
-      minutes: text(node, 'small').replace(/\D/g, ''),
+      heading: text(node, '.tile__title'),
+      description: text(node, '.tile__words'),
+      minutes: text(node, '.tile__foot').replace(/\D/g, ''),
     },
   ];
-  return Object.fromEntries([...document.querySelectorAll('a.map__lesson')].map(about));
+  return Object.fromEntries([...document.querySelectorAll('.tile')].map(about));
 }
 
 /**
@@ -119,50 +117,14 @@ async function keep(page, name, lang, about) {
   await resize(page, PHONE);
   const tall = await page.$eval('.stage svg', (stage) => stage.outerHTML);
   await resize(page, SCREEN);
-  const body = (await page.evaluate(inOrder, tall)).replaceAll(/src="[^"]*pictures\//g, `src="${ROOT}pictures/`);
+  const body = await page.evaluate(inOrder, tall);
   const lines = [about.title, about.heading ?? about.title, about.description, about.minutes, body];
   await writeFile(join(out, `${name}.${lang}.html`), lines.join('\n'));
-  const drawing = await page.evaluate(small, LOOKS);
-  if (lang === LANGUAGES[0]) await writeFile(join(dist, 'pictures', `${name}.svg`), drawing);
   await resize(page, CARD);
   await page.evaluate(makeCard, about);
   await resize(page, CARD);
   await page.screenshot({ path: join(dist, 'pictures', `${name}.${lang}.png`) });
   await page.setViewportSize(SCREEN);
-}
-
-/** The stage as a small picture that stands by itself: its shapes in their colours, without words. A plate keeps only its pictogram. */
-function small(looks) {
-  const original = document.querySelector('.stage svg');
-  const stage = original.parentElement.appendChild(original.cloneNode(true));
-  for (const part of stage.querySelectorAll('.notes, .fact, .node__role, .sign, .arc, .chip')) part.remove();
-  for (const wire of stage.querySelectorAll('.link__wire')) wire.style.cssText = 'stroke: var(--edge); stroke-width: 3';
-  for (const emblem of stage.querySelectorAll('.node__emblem')) {
-    const [plate, own] = [emblem.parentElement.querySelector('.node__shape').getBBox(), emblem.getBBox()];
-    const scale = Math.min(plate.width, plate.height, 150) / own.width;
-    const group = emblem.parentElement.appendChild(document.createElementNS(stage.namespaceURI, 'g'));
-    const middle = ({ x, y, width, height }, by) => `${Math.round(by * (x + width / 2))} ${Math.round(by * (y + height / 2))}`;
-    group.setAttribute('transform', `translate(${middle(plate, 1)}) scale(${(scale * 0.9).toFixed(2)}) translate(${middle(own, -1)})`);
-    group.append(emblem, emblem.nextElementSibling);
-  }
-  const { x, y, width, height } = stage.getBBox();
-  const drawn = (node) => {
-    const style = getComputedStyle(node);
-    if (node.localName === 'text' || style.display === 'none' || style.visibility === 'hidden') return '';
-    const inner = [...node.children].map(drawn).join('');
-    const isGroup = node.localName === 'g';
-    if (isGroup && !inner) return '';
-    const kept = [...node.attributes].filter(({ name }) => !/^(class|id|style|role|tabindex|aria-.*|data-.*)$/.test(name) && !looks.some(([look]) => look === name));
-    const isSeen = (name) => !/^(none|.*, 0\))$/.test(style.getPropertyValue(name));
-    if (!isGroup && !isSeen('fill') && !isSeen('stroke')) return '';
-    const worn = isGroup ? [] : looks.map(([name, usual]) => ({ name, value: style.getPropertyValue(name), usual }));
-    const told = worn.filter(({ value, usual }) => value !== usual);
-    const all = [...kept, ...told].map(({ name, value }) => ` ${name}="${value.replaceAll('"', '')}"`).join('');
-    return `<${node.localName}${all}>${inner}</${node.localName}>`;
-  };
-  const shapes = [...stage.children].map(drawn).join('');
-  stage.remove();
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="${[x, y, width, height].map(Math.round).join(' ')}">${shapes}</svg>\n`;
 }
 
 /** Leaves on the page the name, what it is about, and the stage. */

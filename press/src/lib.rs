@@ -115,12 +115,21 @@ pub fn stored_runs(lessons: &Path) -> Result<String, String> {
 
 /// The text of each lesson's `index.txt` after the lesson's name, as a table in Rust, and the files that it is made of.
 pub fn indexes(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
+    table_of(lessons, "index.txt", "it lists the terms by which a story is found")
+}
+
+/// The same for each lesson's `tile.svg`.
+pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
+    table_of(lessons, "tile.svg", "it is the picture on the lesson's tile")
+}
+
+/// A lesson without the file has no row.
+fn table_of(lessons: &Path, name: &str, why: &str) -> Result<(String, Vec<PathBuf>), String> {
     let (mut table, mut files) = ("&[\n".to_owned(), Vec::new());
     for folder in folders(lessons)? {
-        let file = folder.join("index.txt");
+        let file = folder.join(name);
         if let Some(lesson) = folder.file_name().filter(|_| file.exists()) {
-            let text = read(&file, "it lists the terms by which a story is found")?;
-            table += &format!("    ({lesson:?}, {text:?}),\n");
+            table += &format!("    ({lesson:?}, {:?}),\n", read(&file, why)?);
             files.push(file);
         }
     }

@@ -163,6 +163,13 @@ pub fn stored_links() -> Vec<&'static str> {
     lines.filter_map(|line| line.rsplit(' ').next()).collect()
 }
 
+/// The picture of a lesson's fault, as SVG with the words of both languages; empty if the lesson has none.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn tile_picture(lesson: &str) -> &'static str {
+    static PICTURES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/tiles.rs"));
+    PICTURES.iter().find(|(id, _)| *id == lesson).map_or("", |(_, svg)| svg)
+}
+
 /// One section of a lesson's prose: its name, its title, and its body as HTML.
 pub type Section = (&'static str, &'static str, &'static str);
 

@@ -8,8 +8,9 @@ tables! {
     HomeStrings
 
     // The first screen
-    promise_more: "Real algorithms run on this page. Crash a server, cut a link or lose a message, then rewind and try again. See whether the algorithm holds up.",
-        "真正的算法就在这个网页里运行。让服务器崩溃、切断链路、丢掉消息，再倒回去重来，看算法能不能顶住。";
+    promise_more: "Real algorithms run in your browser. Crash a server or lose a message, and see what survives. No account is needed.",
+        "真正的算法就在你的浏览器里运行。让服务器崩溃、让消息丢失，看看什么还能保住。无需注册。";
+    start: "Start lesson 1", "开始第 1 课";
     hero_paying: "A customer pays.", "客户发起一笔付款。";
     hero_click: "Click the reply to lose it.", "点击这条回复，让它丢失。";
     hero_tap: "Tap the reply to lose it.", "轻点这条回复，让它丢失。";
@@ -19,18 +20,26 @@ tables! {
     hero_other: "You broke something else. See what happens.", "你制造了另一种故障，看看会怎样。";
     hero_spared: "No double charge so far. Try losing the reply.", "目前没有重复扣款。再试一次，让回复丢失。";
     hero_again: "Again", "再来一次";
-    hero_fix: "Fix it: lesson {0}", "解决办法：第 {0} 课";
-    start_raft: "Try it on Raft", "试试 Raft";
+    hero_fix: "Fix it: lesson 1", "解决办法：第 1 课";
+    featured: "Five algorithms to know", "值得掌握的五个算法";
+    featured_note: "Each has stories, playgrounds and a lecture plan.", "每个都配有故事、动手实验和讲课方案。";
+    all_lessons: "All lessons ↓", "全部课程 ↓";
+    design: "Build a shop from parts, under a budget. Test it against incidents, and watch where it fails.",
+        "在预算之内用各种部件搭一个网店，用事故检验它，看看它在哪里出问题。";
+    design_won: "Levels won: {0} of {1}", "已通过 {0} 关，共 {1} 关";
+    design_open: "Build a shop", "搭建网店";
+    design_story: "Watch its story first", "先看它的故事";
 
     // The map
-    no_stage_title: "The life of a fault", "故障的一生";
+    no_stage_title: "All lessons: the life of a fault", "全部课程：故障的一生";
     search: "Find a topic", "查找主题";
     search_example: "split brain, CAP, idempotency…", "脑裂、CAP、幂等……";
     search_found: "Stories found: {0}.", "找到 {0} 个故事。";
     search_none: "No story has this term. Try a shorter word, or look through the lessons below.", "没有故事涉及这个词。可以换个短一些的词，或浏览下面的课程。";
-    path_size: "{0} lessons, {1} min for their first stories", "{0} 课，各课的第一个故事共 {1} 分钟";
+    path_show: "Show a path", "选择路线";
+    path_all: "All", "全部";
+    path_size: "{0} lessons, in this order. Their first stories take {1} minutes in all.", "共 {0} 课，请按顺序学习。各课的第一个故事共需 {1} 分钟。";
     path_course: "For teachers: start a course from this path", "教师：以这条路线创建课程";
-    map_intro: "Start anywhere, take a path, or follow the numbers.", "可以从任何一课开始，也可以选一条路线，或按编号依次学习。";
     stage_prevent: "Prevent", "预防";
     stage_prevent_note: "Keep faults from causing harm", "让故障不造成影响";
     stage_detect: "Detect", "检测";
@@ -43,5 +52,24 @@ tables! {
     stage_agree_note: "Reach agreement despite faults", "有故障也能达成一致";
     solved_count: "tasks solved: {0}", "已完成任务：{0}";
     after: "Builds on: {0}", "先修：{0}";
-    famous: "All famous failures", "全部著名故障";
+    stories_one: "1 story", "1 个故事";
+    stories_count: "{0} stories", "{0} 个故事";
+    stories_of: "{0} of {1} stories", "学完 {0} / {1}";
+    stories_finished: "finished", "已学完";
+    story_card: "card {0} of {1}", "第 {0} / {1} 段";
+    failure_real: "It really happened", "真实事故";
+    failure_play: "Play this failure →", "重演这次故障 →";
+
+    // Below the map
+    workshop: "Write the node, in Python", "用 Python 编写节点";
+    workshop_note: "The assignments lead from “exactly once” to Raft. Netsplit looks for a run that breaks your code, and shows it.",
+        "作业从“恰好一次”一直到 Raft。Netsplit 会寻找让你的代码出错的运行，并演示给你看。";
+    workshop_open: "Open the workshop →", "进入编程工坊 →";
+    famous_note: "DynamoDB's retry storm, Cloudflare's half-broken switch and others, as runs that you can change.",
+        "DynamoDB 的重试风暴、Cloudflare 半坏的交换机等等，都是可以动手改变的运行。";
+    famous_open: "Play a failure →", "重演一次故障 →";
+    teach: "Teach with it", "用于教学";
+    teach_note: "Lecture plans, a presenter mode for a clicker, and homework that is graded from a link.",
+        "讲课方案、可用翻页笔的演示模式，以及凭链接批改的作业。";
+    teach_open: "For teachers →", "教师入口 →";
 }

@@ -90,6 +90,7 @@ tables! {
         "这个课程安排的链接由更新版本的网站生成。请刷新页面；如果仍然打不开，请让对方重新发送。";
 
     // A guide
+    guides_minutes: "First story: {0} min", "第一个故事：{0} 分钟";
     guides_intro: "For each lesson: how to teach it, the tasks with their solutions, common mistakes, and sources. Made to be printed.",
         "每一课都有：教学建议、任务与解答、常见误解和资料来源，适合打印。";
     guide_title: "Teacher guide", "教师指南";

@@ -45,11 +45,8 @@ const pagesBelow = (below) => (language) => ({
 
     await lesson.toMap();
     await page.locator('.map').waitFor();
-    const loaded = await page.locator('.map__picture').evaluateAll((all) =>
-      Promise.all(all.map((picture) => Object.assign(picture, { loading: 'eager' }).decode())),
-    );
-    assert.equal(loaded.length, LESSONS.length);
-    const entry = (id) => page.locator(`.map__lesson[href$="/${id}"]`).getAttribute('title');
+    assert.equal(await page.locator(':is(.map, .home__design) .tile__picture svg').count(), LESSONS.length);
+    const entry = (id) => page.locator(`.map [data-lesson=${id}]`).getAttribute('title');
     assert.equal(await entry('paxos'), `${language.after}Raft`, 'Paxos names its prerequisite');
     assert.equal(await entry('retry'), null, 'the retry lesson has none');
     assert.deepEqual(strays, []);

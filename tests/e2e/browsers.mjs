@@ -48,7 +48,7 @@ export default {
     const { page } = lesson;
     const isSaid = (within) => page.locator(`${within} [data-role=may-go]`).getByText('Safari').waitFor();
     await isSaid('.home__map');
-    await page.locator('.hero__start a').click();
+    await page.locator('.home__featured [data-lesson=raft] .tile__link').click();
     await lesson.tab('Tasks').click();
     await isSaid('.tasks');
     await page.locator('.tasks > a').click();

@@ -67,7 +67,7 @@ export default {
     }
     await go(page, '#/');
     await page.locator('.glimpse .stage__svg').waitFor();
-    await page.locator('.map__lesson', { hasText: 'Paxos' }).click();
+    await page.locator('.map .tile__link', { hasText: 'Paxos' }).click();
     await waitForLesson(page, 'Paxos');
     assert.ok(await isMarked(page), 'it is the same page');
     assert.deepEqual(names, ['paxos', 'retry', 'voting', 'consistent-hashing'], 'each chunk is fetched once');
@@ -131,9 +131,9 @@ export default {
     await page.locator('.glimpse .stage__svg').waitFor();
     const names = asked(page);
     const come = page.waitForResponse(/\/voting-[0-9a-f]{8,16}\.wasm$/);
-    await page.locator('.map__lesson[href$="/voting"]').hover();
+    await page.locator('.map .tile__link[href$="/voting"]').hover();
     await come;
-    await page.locator('.map__lesson[href$="/voting"]').click();
+    await page.locator('.map .tile__link[href$="/voting"]').click();
     await waitForLesson(page, 'Voting');
     assert.deepEqual(names, ['voting']);
   },

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
+import { LESSONS } from './lessons.mjs';
 
 const HOME = { ...NO_WORKER, ...LAPTOP, path: '' };
 const TWICE = 'One payment, and the customer is charged twice.';
@@ -16,8 +17,10 @@ export default {
   async 'a click loses the reply, the customer is charged twice, and lesson 1 is the way out'(visits) {
     const { page } = await visits.visit(HOME);
     await said(page, 'Click the reply to lose it.');
-    const { y, height } = await page.locator('.hero').boundingBox();
-    assert.ok(y + height <= LAPTOP.height, 'all of it is on the first screen');
+    const { y, height } = await page.locator('.home__design').boundingBox();
+    assert.ok(y + height <= LAPTOP.height, 'the hero, five lessons and Design a system are on the first screen');
+    assert.deepEqual(await page.locator('.home__featured .tile__title').allTextContents(), ['Retry', 'Consistent hashing', 'Voting', 'Raft', 'Paxos']);
+    assert.equal(await page.locator('.hero .node:visible').count(), 2);
     await reply(page).click();
     await said(page, 'The client waits, then tries again.');
     await said(page, TWICE);
@@ -58,18 +61,26 @@ export default {
     const { page } = await visits.visit({ ...HOME, calm: true });
     await page.locator('.hero [data-pick="node-0"]').press('Enter');
     await said(page, 'No double charge so far.');
-    assert.deepEqual(await hrefs(page.locator('.hero a')), ['#/lesson/raft']);
+    assert.equal(await page.locator('.hero__start a').count(), 0);
   },
 
-  async 'the map numbers every lesson once, and a phone has two tiles abreast'(visits) {
-    const { page } = await visits.visit({ ...HOME, ...PHONE });
-    const tiles = page.locator('.map__lesson');
-    const numbers = (await page.locator('.map__number').allTextContents()).map(Number);
-    assert.deepEqual(numbers.toSorted((a, b) => a - b), numbers.map((_, place) => place + 1));
-    assert.match(await tiles.first().innerText(), /^1\s+Retry\s+No reply\. .*\?\s+\d+ min$/);
+  async 'every story has a link, a picture follows language and theme, and a phone has two tiles abreast'(visits) {
+    const { page } = await visits.visit({ ...HOME, ...PHONE, calm: true });
+    const tiles = page.locator('.map .tile');
     const [first, second] = [await tiles.nth(0).boundingBox(), await tiles.nth(1).boundingBox()];
     assert.equal(first.y, second.y);
-    assert.equal(await page.locator('.home__failure').count(), 3);
+    const links = new Set(await hrefs(page.locator('.map .map__stories a, .home__levels a')));
+    assert.equal(links.size, LESSONS.flatMap((lesson) => lesson.stories).length);
+    const picture = tiles.first().locator('svg');
+    const look = () => picture.evaluate((it) => [it.textContent, getComputedStyle(it.querySelector('rect')).fill]);
+    const [english, light] = await look();
+    await page.locator('[data-role=language]').click();
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await picture.getByText('客户端').waitFor();
+    const [chinese, dark] = await look();
+    assert.match(english, /^[^客]*Client[^客]*$/);
+    assert.doesNotMatch(chinese, /Client/);
+    assert.notEqual(dark, light);
   },
 
   async 'the bar leads to the map, and in two steps to every page'(visits) {

@@ -56,11 +56,11 @@ export default {
     // The browser itself asks for the icon again when the address changes; nothing depends on it.
     const expect = [/^failed to load: .*favicon/, /^console error: Failed to load resource: net::ERR_INTERNET_DISCONNECTED$/];
     const lesson = await visits.visit({ ...INSPECTING, path: '', expect, serviceWorker: true });
-    // Pointing at the button fetches its lesson.
-    await lesson.page.locator('.hero__start a').hover();
+    // Pointing at a tile fetches its lesson.
+    await lesson.page.locator('.home__featured [data-lesson=raft] .tile__link').hover();
     await kept(lesson.page);
     await lesson.context.setOffline(true);
-    await lesson.page.locator('.hero__start a').click();
+    await lesson.page.locator('.home__featured [data-lesson=raft] .tile__link').click();
     await lesson.page.waitForSelector('[data-role=run]');
     const leader = await lesson.toLeader();
     await lesson.menu(leader.id, 'Crash');
@@ -96,7 +96,7 @@ export default {
     await offline.getByRole('button').click();
     await offline.getByText('Everything is saved').waitFor();
     await context.setOffline(true);
-    const lessons = await page.locator('.map__lesson[href]').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
+    const lessons = await page.locator('.map .tile__link, .home__levels a').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
     for (const hash of lessons) {
       const id = hash.split('/').at(-1);
       // The page that the build made for it, and the app in it.

@@ -115,8 +115,7 @@ async function reopen(visits, { close }, expect = []) {
   await page.locator('.task .prose').first().waitFor();
   assert.match((await lesson.share()).hash, /run=/);
   await (await lesson.unfold('picker')).getByRole('link').click();
-  await page.locator('.map__picture').first().scrollIntoViewIfNeeded();
-  await page.locator('.map__picture').first().evaluate((picture) => picture.decode());
+  await page.locator('.map .tile__picture svg').first().waitFor();
 }
 
 /** Shows a frame with Raft on another page; `heard` there has the messages from it. */

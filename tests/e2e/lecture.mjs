@@ -43,11 +43,11 @@ export default {
     await lesson.thing('node-6').waitFor({ state: 'detached' });
   },
 
-  async 'the map leads to each further story'(visits) {
+  async 'the map leads to each story'(visits) {
     const { page } = await visits.visit({ path: '#/?lessons' });
-    const further = page.locator('.map__tile:has([href="#/lesson/raft"]) .map__further');
+    const further = page.locator('.map [data-lesson=raft] .map__stories');
     await further.locator('summary').click();
-    assert.equal(await further.getByRole('link').count(), 5);
+    assert.equal(await further.getByRole('link').count(), 6);
     await further.getByRole('link').last().click();
     await page.waitForURL(/story=members$/);
   },

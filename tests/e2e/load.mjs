@@ -67,7 +67,7 @@ async function paths() {
   const context = await browser.newContext({ javaScriptEnabled: false, locale: 'en-GB' });
   const page = await context.newPage();
   await page.goto(site.address);
-  const links = await page.locator('a.map__lesson').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+  const links = await page.locator('.map .tile__link').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
   await context.close();
   const lessons = links.map((link) => link.replace(/^[./]*/, ''));
   return ['', ...lessons, `zh-CN/${lessons[0]}`, `#/lesson/${lessons[0].replace('/', '')}`];

@@ -250,7 +250,7 @@ export default {
     await lesson.page.locator('#panel-tasks .task--solved').first().waitFor();
     const count = await lesson.page.locator('#panel-tasks .task--solved').count();
     await lesson.toMap();
-    await lesson.page.locator('.map__lesson[href="#/lesson/raft"]').getByText(`tasks solved: ${count}`).waitFor();
+    await lesson.page.locator('.map [data-lesson=raft]').getByText(`tasks solved: ${count}`).waitFor();
     assert.equal(await lesson.page.locator('.map').getByText('tasks solved').count(), 1, 'and of no other lesson');
   },
 

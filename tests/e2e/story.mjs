@@ -24,7 +24,7 @@ export default {
     await stands(digest);
     assert.equal(await page.locator(CARD).getAttribute('data-story'), card);
     await lesson.toMap();
-    await page.locator('.map__lesson[href$="/raft"]').click();
+    await page.locator('.map .tile__link[href$="/raft"]').click();
     await stands(start.digest);
     await page.goBack();
     await page.locator('.map').waitFor();

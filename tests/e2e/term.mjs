@@ -135,7 +135,7 @@ export default {
 
   async 'a story is offered by itself, on the map and in a course'(visits) {
     const { page } = await visits.visit({ ...NO_WORKER, path: '#/?lessons' });
-    const tile = page.locator('.map__tile:has([href="#/lesson/locks"])');
+    const tile = page.locator('.map [data-lesson=locks]');
     await tile.locator('summary').click();
     await tile.getByRole('link', { name: /Redlock\s*\d+ min/ }).click();
     await page.locator('.bar__subtitle', { hasText: 'Redlock' }).waitFor();

@@ -21,13 +21,16 @@ export default {
     await page.getByRole('img', { name: /^linearizable: yes/ }).waitFor();
   },
 
-  async 'each path lists its lessons, and starts a course of them'(visits) {
-    const { page } = await visits.visit({ path: '#/?lessons' });
-    const paths = page.locator('[data-role=path]');
-    await paths.last().locator('summary').press('Enter');
-    assert.equal(await paths.count(), 3);
-    assert.equal(await paths.last().locator('li a:visible').count(), 5);
-    await paths.last().getByRole('link', { name: /start a course/ }).click();
+  async 'a path filters the tiles, stays chosen, and starts a course of its lessons'(visits) {
+    const { page } = await visits.visit({ path: '#/?lessons', calm: true });
+    const lessons = () => page.locator('.map .tile').evaluateAll((all) => all.map((it) => it.dataset.lesson));
+    await page.getByRole('button', { name: 'For one afternoon' }).press('Enter');
+    await page.locator('.map--path .tile__link').nth(1).click();
+    await page.waitForSelector('[data-role=run]');
+    await page.goBack();
+    await page.locator('.map--path').waitFor();
+    assert.deepEqual(await lessons(), ['retry', 'heartbeat', 'cache', 'quorum-replication', 'raft']);
+    await page.getByRole('link', { name: /start a course/ }).click();
     await page.locator('.beside__lessons').waitFor();
     assert.match(page.url(), /#\/teach\?l=retry;heartbeat;cache;quorum-replication;raft&/);
     assert.equal(await page.getByLabel('Course title').inputValue(), 'For one afternoon');

@@ -8,6 +8,7 @@ mod layers;
 mod leftovers;
 mod lessons;
 mod names;
+mod pictures;
 mod session;
 mod size;
 mod skips;
@@ -42,6 +43,9 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
     let mut all = leftovers::in_any_file(path, text);
     if path.ends_with(".md") {
         all.extend(text::in_prose(path, text));
+    }
+    if pictures::is_picture(path) {
+        all.extend(pictures::breaches(path, text));
     }
     if path.ends_with(".rs") {
         let source = Source::new(path, text);

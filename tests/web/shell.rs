@@ -28,16 +28,16 @@ async fn wait_ms(ms: u32) {
 // The app
 
 #[wasm_bindgen_test]
-async fn home_links_every_lesson_with_its_number_and_its_question() {
+async fn home_links_every_lesson_with_its_picture_and_its_question() {
     fresh();
     let app = Mounted::<App>::with(()).await;
     assert_eq!(app.text("h1"), EN.promise);
-    let links = app.all("a.map__lesson");
-    assert_eq!(links.len(), lessons::all().len());
-    for (number, about) in (1..).zip(lessons::abouts()) {
+    assert_eq!(app.all(".home__design a[href='#/lesson/design']").len(), 1);
+    assert_eq!(app.all(".map .tile").len(), lessons::all().len() - 1);
+    for about in lessons::abouts().iter().filter(|about| about.id != "design") {
         let part = |name| app.text(&format!(".map [href='#/lesson/{}'] {name}", about.id));
-        assert_eq!(part(".map__number"), format!("{number}"));
-        let question = part(".map__question");
+        assert!(!part("svg").is_empty() && part("svg").chars().all(|it| it < '\u{2e80}'), "{}", part("svg"));
+        let question = part(".tile__words");
         let is_summary = question == lessons::summary(about, Lang::En);
         assert!(question.ends_with('?') || is_summary, "{question}");
     }

@@ -92,7 +92,8 @@ pub fn write(
     let mut node = browser::node(tree);
     node.arg(tree.path("xtask/pages.mjs")).arg(dist).arg(&taken).args(lessons);
     run::stream(&mut node)?;
-    let home_style = format!("<style>{}</style>", styles::short(&tree.read("static/home.css")?));
+    let home_style =
+        format!("<style>{}</style>", styles::short(&(tree.read("static/tiles.css")? + &tree.read("static/home.css")?)));
     let mut inline = Inline::default();
     for lang in LANGS {
         let light = inline.seal(&workshop(html, lang, of_workshop, links)?)?;

@@ -1,7 +1,9 @@
 //! Short selections of lessons, each for one kind of reader.
 
+use super::route::Page;
 use crate::homework::course::{Chosen, Course};
 use crate::i18n::{Lang, Text};
+use crate::lessons::stories;
 
 /// Five to eight lessons, in the order in which to take them.
 pub struct Path {
@@ -26,8 +28,18 @@ pub static PATHS: [Path; 3] = [
 ];
 
 impl Path {
+    /// How long the first stories of its lessons take.
+    pub fn minutes(&self) -> usize {
+        self.lessons.iter().filter_map(|id| stories(id).first()).map(|story| usize::from(story.minutes)).sum()
+    }
+
+    /// The address at which a teacher edits its course.
+    pub fn course_hash(&self, lang: Lang) -> String {
+        format!("#/{}?{}", Page::Teach.name(), self.course(lang).query())
+    }
+
     /// A course of its lessons, with all their tasks, for a teacher to edit.
-    pub fn course(&self, lang: Lang) -> Course {
+    fn course(&self, lang: Lang) -> Course {
         Course {
             title: self.title.get(lang).to_owned(),
             lang: None,
@@ -45,7 +57,7 @@ mod tests {
     #[test]
     fn a_path_has_five_to_eight_lessons_and_none_before_one_that_it_builds_on() {
         for path in &PATHS {
-            assert!((5..=8).contains(&path.lessons.len()));
+            assert!((5..=8).contains(&path.lessons.len()) && path.minutes() >= 5 * path.lessons.len());
             for (place, id) in path.lessons.iter().enumerate() {
                 let about = abouts()[position(id).expect(id)];
                 let later = &path.lessons[place + 1..];
@@ -58,8 +70,8 @@ mod tests {
     #[test]
     fn the_address_of_its_course_reads_back() {
         for (path, lang) in PATHS.iter().zip(Lang::ALL.into_iter().cycle()) {
-            let course = path.course(lang);
-            assert_eq!(Syllabus::read(&course.query()).unwrap().course, course);
+            let hash = path.course_hash(lang);
+            assert_eq!(Syllabus::read(hash.strip_prefix("#/teach?").unwrap()).unwrap().course, path.course(lang));
         }
     }
 }

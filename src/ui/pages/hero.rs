@@ -2,7 +2,7 @@
 //! the reply to a payment, and sees the customer charged twice.
 
 use crate::checks::Verdict;
-use crate::i18n::{Lang, fill};
+use crate::i18n::Lang;
 use crate::lessons::Opening;
 use crate::scene::SceneMessage;
 use crate::session::Session;
@@ -11,7 +11,6 @@ use crate::strings::HomeStrings;
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use crate::ui::browser::deferred::{Deferred, is_beginning};
 use crate::ui::model::route::LessonRoute;
-use crate::ui::site::map::{fetch_ahead, number};
 use crate::ui::stage::pick::toggled;
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Painter, Pick, Stage};
@@ -25,8 +24,9 @@ use yew::prelude::*;
 const VARIANT: &str = "no-key";
 /// The property that a second charge breaks.
 const PROPERTY: &str = "charged-once";
-/// The lesson of the second button.
-const SECOND: &str = "raft";
+/// The facts that the client and the service show.
+const WISH: &str = "wish";
+const CHARGES: &str = "charges";
 /// In thousandths of real time. No stretch then plays for over five seconds, so none needs a button to pause it.
 const SPEED_MILLI: u32 = 80;
 /// Where the reply waits, in parts per million of its way.
@@ -162,7 +162,7 @@ impl Component for Hero {
         html! {
             <figure class={classes!("glimpse", is_broken.then_some("glimpse--broken"))}>
                 <div class="stage">
-                    <Deferred><Stage staging={self.staging.clone()} {resting} {lang} painter={self.painter.clone()} {named}
+                    <Deferred><Stage staging={self.staging.clone()} {resting} {lang} painter={self.painter.clone()} {named} is_compact=true
                         on_pick={ctx.link().callback(Msg::Pick)} /></Deferred>
                 </div>
                 <figcaption>
@@ -220,8 +220,7 @@ impl Hero {
         self.painter.set_now(now);
         // A lost reply stays to the end, since it is the cause of what follows.
         let mut staging = self.run.staging(AFTERMATH, None, lang);
-        // As on the way to a card, a phone leaves out the nodes that take no part.
-        staging.card = Some(Card::default());
+        pare_down(&mut staging);
         if *self.staging == staging {
             self.painter.paint(now);
         } else {
@@ -268,23 +267,19 @@ impl Hero {
         let is_over = self.phase.is_over();
         let (class, sign, name) = match is_over {
             true => ("btn--quiet", Sign::Restart, own.hero_again),
-            false => ("btn--primary", Sign::Close, own.hero_lose),
+            false => ("hero__lose", Sign::Close, own.hero_lose),
         };
         let is_waiting = !is_over && !self.phase.can_lose();
         html! {
             <p class="hero__start">
-                <button ref={&self.button} type="button" class={classes!("btn", "btn--large", class)}
+                <button ref={&self.button} type="button" class={classes!("btn", class)}
                     aria-disabled={is_waiting.then_some("true")}
                     onclick={ctx.link().callback(|_: MouseEvent| Msg::Press)}>
                     { icon(sign) }<span>{ name }</span>
                 </button>
                 if self.phase == Phase::ChargedTwice {
-                    <a class="btn btn--large btn--primary" href={LessonRoute::start(id).hash()}>
-                        { fill(own.hero_fix, &[&number(id)]) }
-                    </a>
+                    <a class="btn btn--primary" href={LessonRoute::start(id).hash()}>{ own.hero_fix }</a>
                 }
-                <a class="btn btn--large" href={LessonRoute::start(SECOND).hash()}
-                    onpointerenter={fetch_ahead(SECOND)} onfocus={fetch_ahead(SECOND)}>{ own.start_raft }</a>
             </p>
         }
     }
@@ -308,6 +303,23 @@ fn payment(opening: &Opening) -> Box<dyn Session> {
         Some(run)
     };
     open().expect("the retry lesson has a variant without a key, and a client that pays")
+}
+
+/// Leaves the client and the service, each with one fact. The other nodes are dots, and are drawn only while a message is on
+/// its way to or from them.
+fn pare_down(staging: &mut Staging) {
+    staging.card = Some(Card::default());
+    for plate in &mut staging.plates {
+        plate.facts.retain(|fact| [WISH, CHARGES].contains(&fact.id));
+        // The style sheet enlarges the count, and the caption judges it.
+        plate.facts.iter_mut().filter(|fact| fact.id == CHARGES).for_each(|fact| fact.value.truncate(1));
+    }
+    for zone in &mut staging.zones {
+        let is_service = zone.nodes.iter().all(|node| staging.servers.contains(node));
+        for (spot, width_px, large) in [(&mut zone.wide, 176.0, true), (&mut zone.tall, 220.0, is_service)] {
+            (spot.width_px, spot.rows, spot.large) = if zone.aside { (0.0, 0, false) } else { (width_px, 1, large) };
+        }
+    }
 }
 
 fn is_charged_twice(run: &dyn Session) -> bool {

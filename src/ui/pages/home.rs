@@ -1,19 +1,25 @@
-//! The home page: a run to break, the lesson map, and a few famous failures. It is a separate chunk so that a visit to
-//! a lesson need not wait for it.
+//! The home page: a run to break, five algorithms, *Design a system*, and the lesson map. It is a separate chunk so that
+//! a visit to a lesson need not wait for it.
 
 use super::hero::Hero;
-use crate::i18n::Lang;
-use crate::lessons::{FAMOUS, Famous};
+use crate::i18n::{Lang, fill};
+use crate::lessons::design::scorecard::Level;
+use crate::lessons::{self, abouts, position};
 use crate::strings::{HomeStrings, Strings};
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::model::route::LessonRoute;
-use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap};
+use crate::ui::browser::storage::use_other_tabs;
+use crate::ui::model::route::{DESIGN, LessonRoute};
+use crate::ui::model::story_progress::StoryProgress;
+use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap, MAP_ADDRESS, lesson_tile};
 use crate::ui::site::offline::KeepOffline;
+use crate::ui::site::progress::solved_before;
 use crate::ui::site::shell::Shell;
 use crate::ui::site::story_progress::{Resume, progress};
+use crate::ui::site::tile;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/home.css");
@@ -21,11 +27,8 @@ const STYLE: &str = include_str!("../../../static/home.css");
 /// The lesson to begin with, which the first screen shows.
 pub const FIRST: &str = "retry";
 
-/// The stored runs of the famous failures that the page shows: of well-known systems, and of three different lessons.
-const FAILURES: [&str; 3] = ["variant.acts-in-doubt", "mistake.retries-only-help", "mistake.half-cut"];
-
-/// The assignments that the page shows: the first, one in the middle, and the last.
-const ASSIGNMENTS: [&str; 3] = ["exactly-once", "election", "raft"];
+/// The lessons on the first screen.
+const FEATURED: [&str; 5] = [FIRST, "consistent-hashing", "voting", "raft", "paxos"];
 
 /// The exports of the home page chunk.
 pub struct Home {
@@ -37,35 +40,40 @@ pub struct Home {
 pub(in crate::ui) static HOME_SLOT: Slot<Home> = Slot::new();
 
 /// The home page's chunk.
-pub static HOME: Home = Home { page: home };
+pub static HOME: Home = Home { page: |lang| html! { <Shell key="home" class="home"><Content {lang} /></Shell> } };
 
-fn home(lang: Lang) -> Html {
-    html! {
-        <Shell key="home" class="home">
-            <Sheet css={STYLE} />
-            <section class="hero">
-                <h1 id="promise">{ Strings::of(lang).promise }</h1>
-                // The build makes the page's description of it.
-                <p class="hero__more" hidden=true>{ HomeStrings::of(lang).promise_more }</p>
-                <Onward {lang} />
-                <Deferred><FirstGlimpse {lang} /></Deferred>
-            </section>
-            <Deferred><LessonMap {lang} /></Deferred>
-            <Deferred>{ assignments(lang) }{ failures(lang) }</Deferred>
-            <KeepOffline />
-        </Shell>
-    }
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
 }
 
 #[component]
-fn Onward(props: &GlimpseProps) -> Html {
-    let draw = use_force_update();
-    html! { <Resume lang={props.lang} progress={progress()} on_change={move |()| draw.force_update()} /> }
+fn Content(&Props { lang }: &Props) -> Html {
+    use_other_tabs();
+    let (draw, progress, own) = (use_force_update(), progress(), HomeStrings::of(lang));
+    html! {
+        <>
+            { tile::sheet() }
+            <Sheet css={STYLE} />
+            <section class="hero">
+                <h1 id="promise">{ Strings::of(lang).promise }</h1>
+                <p class="hero__more">{ own.promise_more }</p>
+                <Resume {lang} progress={progress.clone()} on_change={move |()| draw.force_update()}>
+                    <a class="btn btn--primary btn--large" href={LessonRoute::start(FIRST).hash()}>{ own.start }{ icon(Sign::Onward) }</a>
+                </Resume>
+                <Deferred><FirstGlimpse {lang} /></Deferred>
+            </section>
+            <Deferred>{ featured(&progress, lang) }{ design(lang) }</Deferred>
+            <Deferred><LessonMap {lang} {progress} /></Deferred>
+            <Deferred>{ other_pages(lang) }</Deferred>
+            <KeepOffline />
+        </>
+    }
 }
 
 /// The run of the first lesson, once that lesson has loaded.
 #[component]
-fn FirstGlimpse(props: &GlimpseProps) -> Html {
+fn FirstGlimpse(props: &Props) -> Html {
     if let Some(coming) = use_chunks(&[Chunk::Lesson(FIRST)]) {
         return html! { <figure class="glimpse"><div class="stage">{ coming }</div><figcaption /></figure> };
     }
@@ -75,50 +83,52 @@ fn FirstGlimpse(props: &GlimpseProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct GlimpseProps {
-    lang: Lang,
-}
-
-/// The way to the workshop, and to its first assignments.
-fn assignments(lang: Lang) -> Html {
-    let one = |listed: &'static workshop::Listed| {
-        html! {
-            <li><a class="home__assignment" href={listed.hash()}><strong>{ listed.title.get(lang) }</strong></a></li>
-        }
-    };
-    let shown = workshop::LISTED.iter().filter(|it| ASSIGNMENTS.contains(&it.id));
+fn featured(progress: &StoryProgress, lang: Lang) -> Html {
+    let own = HomeStrings::of(lang);
+    let tiles = FEATURED.iter().filter_map(|id| Some(lesson_tile(abouts()[position(id)?], progress, lang)));
     html! {
-        <section class="home__workshop" aria-labelledby="workshop-title">
+        <section class="home__featured" aria-labelledby="featured-title">
             <div class="home__head">
-                <h2 id="workshop-title">{ lang.pick("Write the node yourself, in Python", "自己用 Python 编写节点") }</h2>
-                <a href={LessonRoute::start(workshop::ID).hash()}>{ lang.pick("All assignments", "全部作业") }</a>
+                <h2 id="featured-title">{ own.featured }</h2>
+                <p class="quiet">{ own.featured_note }</p>
+                <a href={MAP_ADDRESS}>{ own.all_lessons }</a>
             </div>
-            <ul>{ for shown.map(one) }</ul>
+            <ul>{ for tiles }</ul>
         </section>
     }
 }
 
-/// Some famous failures, and the way to all of them.
-fn failures(lang: Lang) -> Html {
-    let one = |famous: &'static Famous| {
-        html! {
-            <li>
-                <a class="home__failure" href={LessonRoute::stored(famous.lesson, famous.show).hash()}>
-                    <strong>{ famous.title.get(lang) }</strong>
-                    <span>{ famous.words.get(lang) }</span>
-                </a>
-            </li>
-        }
-    };
-    let shown = FAMOUS.iter().filter(|it| FAILURES.contains(&it.show));
+fn design(lang: Lang) -> Html {
+    let (own, solved) = (HomeStrings::of(lang), solved_before(DESIGN));
+    let levels: Vec<bool> =
+        Level::all().filter_map(Level::task).map(|task| solved.iter().any(|it| it.id == task)).collect();
+    let counts = [levels.iter().filter(|is_won| **is_won).count(), levels.len()].map(|count| count.to_string());
     html! {
-        <section class="home__famous" aria-labelledby="famous-title">
-            <div class="home__head">
-                <h2 id="famous-title">{ Strings::of(lang).bar_famous }</h2>
-                <a href={FAMOUS_ADDRESS}>{ HomeStrings::of(lang).famous }</a>
+        <section class="home__design" aria-labelledby="design-title">
+            <div>
+                <h2 id="design-title">{ Strings::of(lang).bar_design }</h2>
+                <p>{ own.design }</p>
             </div>
-            <ul>{ for shown.map(one) }</ul>
+            { tile::picture(lessons::tile_picture(DESIGN), lang) }
+            <p class="home__levels">
+                <span class="map__marks">{ for levels.iter().map(|is_won| html! { <i data-mark={is_won.then_some("finished")} /> }) }</span>
+                { fill(own.design_won, &[&counts[0], &counts[1]]) }
+                <a href={LessonRoute::start(DESIGN).hash()}>{ own.design_story }</a>
+            </p>
+            <a class="btn btn--primary btn--large" href={format!("#/{DESIGN}")}>{ own.design_open }{ icon(Sign::Onward) }</a>
         </section>
     }
+}
+
+fn other_pages(lang: Lang) -> Html {
+    let own = HomeStrings::of(lang);
+    let pages = [
+        (own.workshop, own.workshop_note, own.workshop_open, LessonRoute::start(workshop::ID).hash()),
+        (Strings::of(lang).bar_famous, own.famous_note, own.famous_open, FAMOUS_ADDRESS.to_owned()),
+        (own.teach, own.teach_note, own.teach_open, "#/teach".to_owned()),
+    ];
+    let page = |(title, note, open, address): (&str, &str, &str, String)| {
+        html! { <li><h2>{ title }</h2><p>{ note }</p><a href={address}>{ open }</a></li> }
+    };
+    html! { <ul class="home__pages">{ for pages.map(page) }</ul> }
 }

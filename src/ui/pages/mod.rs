@@ -28,6 +28,7 @@ use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
 use crate::ui::browser::site_url;
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::site::map::page_name;
+use crate::ui::site::tile;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/pages.css");
@@ -84,6 +85,7 @@ fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
     };
     html! {
         <div class="beside" data-page={page.name()}>
+            { tile::sheet() }
             <Sheet css={STYLE} />
             if LAB.contains(&page) && detail != famous_failures::NAME { { lab_links(page, lang) } }
             { content }

@@ -10,3 +10,4 @@ pub mod qr_code;
 pub mod share;
 pub mod shell;
 pub mod story_progress;
+pub mod tile;

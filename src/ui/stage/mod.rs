@@ -96,6 +96,9 @@ pub struct StageProps {
     /// True when it is seen from far away.
     #[prop_or_default]
     pub far: bool,
+    /// True for a low stage that keeps the size of its letters, and leaves out the nodes that stand aside.
+    #[prop_or_default]
+    pub is_compact: bool,
     /// True while a node says that it can be pressed.
     #[prop_or_default]
     pub coach: bool,
@@ -163,7 +166,7 @@ impl Component for Stage {
             svg: NodeRef::default(),
             watch: None,
             size: if is_narrow { TALL } else { USUAL },
-            layout: Layout::default(),
+            layout: if ctx.props().is_compact { Layout::compact() } else { Layout::default() },
             board: Rc::default(),
             marks: DrawnMarks::default(),
             press: Press::default(),
@@ -269,7 +272,8 @@ impl Stage {
     fn zoom(&self, props: &StageProps) -> f64 {
         let within = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
         let far = if props.marks.is_some() { FAR_IN_PLAY } else { FAR };
-        within(if props.far { far } else { USUAL }).max(1.0).min(within(LEAST))
+        let least = if props.is_compact { Point { y: 0.0, ..LEAST } } else { LEAST };
+        within(if props.far { far } else { USUAL }).max(1.0).min(within(least))
     }
 
     fn draw(&mut self, props: &StageProps) {

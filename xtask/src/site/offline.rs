@@ -97,7 +97,7 @@ mod tests {
         };
         check("index.html page_bg.wasm shared.wasm tools.wasm", Kept::AtOnce);
         check("raft.wasm lab.wasm pages.wasm raft/index.html", Kept::Opened);
-        check("text/raft.en.txt code/raft.txt pictures/raft.svg", Kept::Opened);
+        check("text/raft.en.txt code/raft.txt", Kept::Opened);
         check("workshop.wasm workshop/start.js workshop/python-1.wasm zh-CN/workshop/index.html", Kept::Opened);
         check("pictures/raft.en.png oembed/raft.en.json _headers", Kept::Never);
     }

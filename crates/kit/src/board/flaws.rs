@@ -1,5 +1,4 @@
-//! What tests ask of a board.
-#![cfg(not(target_arch = "wasm32"))]
+//! What tests, and the figures of the tab *Reading*, ask of a board.
 
 use super::Board;
 use super::svg::{Svg, grown, joined, pair, px};

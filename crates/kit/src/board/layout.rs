@@ -113,6 +113,8 @@ impl Seat {
 pub struct Layout {
     /// The width and height of the stage.
     pub size: Point,
+    /// Whether a wide stage too leaves out the nodes that stand aside, as a tall one does.
+    pub is_compact: bool,
     /// The size of the smallest letters.
     pub(super) letters: f64,
     pub(super) seats: Vec<Seat>,
@@ -129,6 +131,11 @@ pub struct Layout {
 }
 
 impl Layout {
+    /// One for a small picture: see [`Layout::is_compact`].
+    pub fn compact() -> Self {
+        Self { is_compact: true, ..Self::default() }
+    }
+
     /// Lays the stage out anew if its size, its nodes or their partition have changed. Otherwise no plate moves.
     pub fn update(&mut self, staging: &Staging, size: Point) {
         let letters = if size.x < 560.0 { 13.0 } else { 14.0 };
@@ -151,6 +158,7 @@ impl Layout {
         };
         *self = Self {
             size: at(size.x, size.y - above),
+            is_compact: self.is_compact,
             letters,
             fit: Fit::stretched(size),
             zones: staging.zones.clone(),
@@ -249,7 +257,7 @@ impl Layout {
             *seat = Seat {
                 rows: spot.rows,
                 large: spot.large,
-                aside: zone.aside && is_tall,
+                aside: zone.aside && (is_tall || self.is_compact),
                 loose_in: None,
                 width: spot.width_px,
                 anchor: Anchor::Aligned(part, above),

@@ -22,6 +22,8 @@ use crate::ui::site::hand_in::{HandIn, Run};
 use crate::ui::site::map::FURTHER;
 use crate::ui::site::map::{minutes, page_link};
 use crate::ui::site::progress::solved_before;
+use crate::ui::site::story_progress::{Resume, progress};
+use crate::ui::site::tile;
 use student_id::Identity;
 use yew::prelude::*;
 
@@ -133,7 +135,10 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
             if syllabus.key.is_none() || enrolment::id().is_some() {
-                if !course.lessons.is_empty() { <ol class="beside__list">{ for entries }</ol> }
+                if !course.lessons.is_empty() {
+                    <Resume {lang} course={query.clone()} progress={progress()} on_change={Callback::noop()} />
+                    <ol class="beside__list">{ for entries }</ol>
+                }
                 { assignments::in_course(syllabus, on_hand_in, lang) }
                 <p class="beside__row">
                     { page_link(strings, Page::Tasks, &format!("?{query}")) }
@@ -183,8 +188,11 @@ fn lesson(
     let (ways, length) = stories(entry, syllabus, &route, lang);
     html! {
         <li key={id} class="beside__lesson" data-lesson={id}>
-            <h2>{ entry.about.title.get(lang) }<small class="quiet">{ minutes(length, lang) }</small></h2>
-            <p>{ lessons::summary(entry.about, lang) }</p>
+            <div class="beside__cover">
+                <h2>{ entry.about.title.get(lang) }<small class="quiet">{ minutes(length, lang) }</small></h2>
+                <p>{ lessons::summary(entry.about, lang) }</p>
+                { tile::picture(lessons::tile_picture(id), lang) }
+            </div>
             { ways }
             <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)) }</ol>
             if !names.is_empty() {

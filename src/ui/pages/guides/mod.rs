@@ -4,7 +4,7 @@ pub(super) mod worksheet;
 
 use super::address;
 use super::lesson_prose::use_words;
-use crate::i18n::Lang;
+use crate::i18n::{Lang, fill};
 use crate::lessons;
 use crate::session::About;
 use crate::strings::{LabStrings, Strings};
@@ -12,6 +12,7 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::column::reading::quizzes;
 use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::site::tile::Tile;
 use yew::prelude::*;
 
 /// The properties of [`Guide`].
@@ -67,15 +68,27 @@ pub fn Guide(props: &Props) -> Html {
 
 /// Every lesson's guide.
 pub fn guides(lang: Lang) -> Html {
-    let guide = |about: &&About| {
-        let title = about.title.get(lang);
-        html! { <li><a href={format!("#/{}/{}", Page::Guide.name(), about.id)}>{ title.to_owned() }</a></li> }
+    let lab = LabStrings::of(lang);
+    let guide = |about: &&'static About| {
+        let tile = Tile {
+            picture: lessons::tile_picture(about.id),
+            title: about.title.get(lang),
+            words: lessons::summary(about, lang).into(),
+            address: format!("#/{}/{}", Page::Guide.name(), about.id),
+        };
+        let minutes = lessons::stories(about.id).first().map_or(about.minutes, |story| story.minutes.into());
+        html! {
+            <li class="tile" data-lesson={about.id}>
+                { tile.link(lang) }
+                <p class="tile__foot">{ fill(lab.guides_minutes, &[&minutes.to_string()]) }</p>
+            </li>
+        }
     };
     html! {
         <>
             <h1>{ Strings::of(lang).guides }</h1>
-            <p>{ LabStrings::of(lang).guides_intro }</p>
-            <section><ul class="beside__list">{ for lessons::abouts().iter().map(guide) }</ul></section>
+            <p>{ lab.guides_intro }</p>
+            <ul class="tiles">{ for lessons::abouts().iter().map(guide) }</ul>
         </>
     }
 }

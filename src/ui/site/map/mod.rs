@@ -1,24 +1,36 @@
 //! The ways through the site: the lesson map, and the links to the pages beside the lessons.
 
+mod lesson_tile;
 mod paths;
 mod search;
 
-use super::progress::{may_go, solved_before};
-use crate::ui::browser::chunks::Chunk;
-use crate::ui::browser::deferred::Deferred;
-use crate::ui::widgets::icons::{Sign, icon};
+pub(in crate::ui) use lesson_tile::lesson_tile;
 
+use super::progress::{may_go, solved_before};
+use super::story_progress::progress;
 use crate::i18n::{Lang, Text, fill};
-use crate::lessons::{self, Story};
-use crate::session::{About, Stage};
+use crate::lessons::{self, FAMOUS};
+use crate::session::Stage;
 use crate::strings::values;
 use crate::strings::{HomeStrings, Strings};
+use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::site_url;
-use crate::ui::browser::storage::{self, use_other_tabs};
-use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::browser::storage;
+use crate::ui::model::paths::PATHS;
+use crate::ui::model::route::{DESIGN, LessonRoute, Page};
+use crate::ui::model::story_progress::StoryProgress;
 use gloo_events::EventListener;
+use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
+
+thread_local! {
+    /// The place of the path that was chosen last, for a reader who comes back from one of its lessons.
+    static CHOSEN_PATH: Cell<Option<usize>> = const { Cell::new(None) };
+}
+
+/// The famous failure that stands among the lessons.
+const FAILURE: &str = "variant.acts-in-doubt";
 
 /// What the stories after a lesson's first are.
 pub static FURTHER: Text = Text::new("Going further", "进阶");
@@ -27,7 +39,7 @@ pub static FURTHER: Text = Text::new("Going further", "进阶");
 pub(in crate::ui) const FAMOUS_ADDRESS: &str = "#/broken/famous";
 /// The address of the home page at its map. Without the `#` it is the map's id, so that the browser goes there by
 /// itself when the address does not change.
-const MAP_ADDRESS: &str = "#/?lessons";
+pub(in crate::ui) const MAP_ADDRESS: &str = "#/?lessons";
 /// The key under which the course that was opened last is stored.
 pub(in crate::ui) const LAST_COURSE: &str = "course";
 
@@ -36,13 +48,23 @@ pub(in crate::ui) const LAST_COURSE: &str = "course";
 pub struct Props {
     /// The reader's language.
     pub lang: Lang,
+    /// The stories that were read.
+    #[prop_or_else(progress)]
+    pub(in crate::ui) progress: StoryProgress,
 }
 
 /// The lesson map: the lessons of each stage in the life of a fault.
 #[component]
 pub fn LessonMap(props: &Props) -> Html {
     let (lang, own) = (props.lang, HomeStrings::of(props.lang));
-    use_other_tabs();
+    let path = use_state(|| CHOSEN_PATH.get());
+    let choose = {
+        let path = path.setter();
+        Callback::from(move |chosen| {
+            CHOSEN_PATH.set(chosen);
+            path.set(chosen);
+        })
+    };
     let section = use_node_ref();
     use_effect_with(section.clone(), |section| {
         let section = section.clone();
@@ -62,13 +84,14 @@ pub fn LessonMap(props: &Props) -> Html {
         <section ref={section} id={&MAP_ADDRESS[1..]} class="home__map" aria-labelledby="map-title">
             <div class="home__head">
                 <h2 id="map-title">{ own.no_stage_title }</h2>
-                <p class="quiet">{ own.map_intro }</p>
+                { paths::chooser(*path, &choose, lang) }
             </div>
             <search::Search {lang} />
-            { paths::paths(lang) }
-            <ol class="map">
-                { for Stage::ALL.into_iter().filter_map(|stage| one_stage(stage, lang)) }
-            </ol>
+            if let Some(place) = *path {
+                { paths::lessons(&PATHS[place], &props.progress, lang) }
+            } else {
+                <div class="map">{ for Stage::ALL.map(|stage| one_stage(stage, &props.progress, lang)) }</div>
+            }
             if has_solved() { { may_go(lang) } }
         </section>
     }
@@ -119,101 +142,34 @@ pub fn page_links(strings: &Strings) -> Html {
     html! { <>{ for entries.into_iter().chain(work).map(link) }</> }
 }
 
-/// A lesson's number: its place in the course, from one.
-pub(in crate::ui) fn number(id: &str) -> String {
-    lessons::position(id).map_or_else(String::new, |place| (place + 1).to_string())
-}
-
-/// Fetches a lesson when the reader points at the way to it.
-pub(in crate::ui) fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
-    Callback::from(move |_| [Chunk::Lesson(id), Chunk::Actions].into_iter().for_each(Chunk::ahead))
-}
-
-/// A stage with its lessons; a stage without any is not shown.
-fn one_stage(stage: Stage, lang: Lang) -> Option<Html> {
+/// A stage with its lessons. *Design a system* has a place of its own above the map.
+fn one_stage(stage: Stage, progress: &StoryProgress, lang: Lang) -> Html {
     let (name, note) = values::stage(HomeStrings::of(lang), stage);
-    let mut there = lessons::abouts().iter().filter(|about| about.stage == stage).peekable();
-    there.peek()?;
-    Some(html! {
-        <li class="map__stage">
-            <div><h3>{ name }</h3><p class="quiet">{ note }</p></div>
-            <Deferred><ul>{ for there.map(|about| tile(about, lang)) }</ul></Deferred>
-        </li>
-    })
+    let there = lessons::abouts().iter().filter(|about| about.stage == stage && about.id != DESIGN);
+    html! {
+        <>
+            <div class="map__stage">
+                <div><h3>{ name }</h3>{ " " }<p class="quiet">{ note }</p></div>
+                <Deferred><ul>{ for there.map(|about| lesson_tile(about, progress, lang)) }</ul></Deferred>
+            </div>
+            if stage == Stage::Locate { { failure(lang) } }
+        </>
+    }
 }
 
-/// A lesson's tile.
-fn tile(about: &'static About, lang: Lang) -> Html {
-    let solved = match solved_before(about.id).len() {
-        0 => None,
-        count => Some(fill(HomeStrings::of(lang).solved_count, &[&count.to_string()])),
-    };
-    let core = lessons::stories(about.id).first();
-    let minutes = minutes(core.map_or(about.minutes, |it| it.minutes.into()), lang);
-    html! {
-        <li class="map__tile">
-            <a class="map__lesson" href={LessonRoute::start(about.id).hash()} title={prerequisites(about, lang)}
-                onpointerenter={fetch_ahead(about.id)} onfocus={fetch_ahead(about.id)}>
-                { picture(about) }
-                <span class="map__number">{ number(about.id) }</span>
-                <span class="map__title">{ about.title.get(lang) }</span>
-                <span class="map__question">{ lessons::question(about, lang) }</span>
-                // The build makes the description of the lesson's page of it.
-                <span class="map__summary" hidden=true>{ lessons::summary(about, lang) }</span>
-                <small>{ minutes }</small>
-                if let Some(solved) = solved {
-                    <span class="map__solved">{ icon(Sign::Holds) }{ solved }</span>
-                }
-            </a>
-            { further(about, lang) }
-        </li>
-    }
+fn failure(lang: Lang) -> Option<Html> {
+    let (famous, own) = (FAMOUS.iter().find(|it| it.show == FAILURE)?, HomeStrings::of(lang));
+    Some(html! {
+        <a class="map__failure" href={LessonRoute::stored(famous.lesson, famous.show).hash()}>
+            <small>{ own.failure_real }</small>
+            <strong>{ famous.title.get(lang) }</strong>
+            <span>{ famous.words.get(lang) }</span>
+            <b>{ own.failure_play }</b>
+        </a>
+    })
 }
 
 /// "11 min".
 pub(in crate::ui) fn minutes(count: u16, lang: Lang) -> String {
     fill(Strings::of(lang).minutes, &[&count.to_string()])
-}
-
-/// The ways to the stories after a lesson's first, folded.
-fn further(about: &'static About, lang: Lang) -> Html {
-    let stories = lessons::stories(about.id);
-    if stories.len() < 2 {
-        return Html::default();
-    }
-    let link = |(place, story): (usize, &Story)| {
-        html! {
-            <a href={LessonRoute::start(about.id).story_hash(story.name)}>
-                { lessons::story_title(about, place, lang) }
-                <small>{ minutes(story.minutes.into(), lang) }</small>
-            </a>
-        }
-    };
-    html! {
-        <details class="map__further">
-            <summary>{ FURTHER.get(lang) }<span class="unseen">{ ": " }{ about.title.get(lang) }</span></summary>
-            { for stories.iter().enumerate().skip(1).map(link) }
-        </details>
-    }
-}
-
-/// Says which lessons this one builds on, if any.
-fn prerequisites(about: &About, lang: Lang) -> Option<String> {
-    about.after.first()?;
-    let abouts = lessons::abouts().iter();
-    let named = abouts.filter(|other| about.after.contains(&other.id));
-    let titles: Vec<&str> = named.map(|other| other.title.get(lang)).collect();
-    let titles = titles.join(lang.pick(", ", "、"));
-    Some(fill(HomeStrings::of(lang).after, &[&titles]))
-}
-
-/// The stage of a lesson as the build draws it, small and without words.
-fn picture(about: &About) -> Html {
-    match site_url::root() {
-        Some(root) => html! {
-            <img class="map__picture" src={format!("{root}pictures/{}.svg", about.id)} alt="" loading="lazy"
-                width="320" height="160" />
-        },
-        None => Html::default(),
-    }
 }

@@ -1,37 +1,44 @@
-//! The paths above the map.
+//! The paths, which filter the map.
 
-use super::fetch_ahead;
+use super::lesson_tile;
 use crate::i18n::{Lang, fill};
-use crate::lessons::{abouts, position, stories};
+use crate::lessons::{abouts, position};
 use crate::strings::HomeStrings;
 use crate::ui::model::paths::{PATHS, Path};
-use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::model::story_progress::StoryProgress;
 use yew::prelude::*;
 
-pub fn paths(lang: Lang) -> Html {
-    html! { <div class="paths">{ for PATHS.iter().map(|path| one(path, lang)) }</div> }
+/// A button for all lessons, and one for each path. `choose` gets the path's place.
+pub fn chooser(chosen: Option<usize>, choose: &Callback<Option<usize>>, lang: Lang) -> Html {
+    let strings = HomeStrings::of(lang);
+    let button = |place: Option<usize>| {
+        html! {
+            <button type="button" class="btn" data-role="path" aria-pressed={(place == chosen).to_string()}
+                onclick={choose.reform(move |_: MouseEvent| place)}>
+                { place.map_or(strings.path_all, |place| PATHS[place].title.get(lang)) }
+            </button>
+        }
+    };
+    html! {
+        <div class="paths" role="group" aria-labelledby="paths-title">
+            <span id="paths-title" class="quiet">{ strings.path_show }</span>
+            { button(None) }{ for (0..PATHS.len()).map(Some).map(button) }
+        </div>
+    }
 }
 
-fn one(path: &'static Path, lang: Lang) -> Html {
+/// The tiles of a path, numbered in its order.
+pub fn lessons(path: &'static Path, progress: &StoryProgress, lang: Lang) -> Html {
     let strings = HomeStrings::of(lang);
-    let cores = path.lessons.iter().filter_map(|id| stories(id).first());
-    let minutes: usize = cores.map(|story| usize::from(story.minutes)).sum();
-    let size = [path.lessons.len(), minutes].map(|number| number.to_string());
-    let lesson = |id: &&'static str| {
-        let title = abouts()[position(id)?].title.get(lang);
-        Some(html! {
-            <li><a href={LessonRoute::start(id).hash()} onpointerenter={fetch_ahead(id)}>{ title }</a></li>
-        })
-    };
-    let course = format!("#/{}?{}", Page::Teach.name(), path.course(lang).query());
+    let size = [path.lessons.len(), path.minutes()].map(|number| number.to_string());
+    let tiles = path.lessons.iter().filter_map(|id| Some(lesson_tile(abouts()[position(id)?], progress, lang)));
     html! {
-        <details class="path" data-role="path">
-            <summary>
-                <strong>{ path.title.get(lang) }</strong>
-                <small>{ fill(strings.path_size, &[&size[0], &size[1]]) }</small>
-            </summary>
-            <ol>{ for path.lessons.iter().filter_map(lesson) }</ol>
-            <a class="path__course" href={course}>{ strings.path_course }</a>
-        </details>
+        <div class="map map--path">
+            <p>
+                { fill(strings.path_size, &[&size[0], &size[1]]) }{ " " }
+                <a href={path.course_hash(lang)}>{ strings.path_course }</a>
+            </p>
+            <ol>{ for tiles }</ol>
+        </div>
     }
 }

@@ -1,11 +1,12 @@
 //! The map's search field.
 
-use super::{Props, fetch_ahead};
+use super::Props;
 use crate::i18n::{Lang, fill};
 use crate::lessons::search::{Hit, search};
 use crate::lessons::{stories, story_title};
 use crate::strings::HomeStrings;
 use crate::ui::model::route::LessonRoute;
+use crate::ui::site::tile::fetch_ahead;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,0 +1,46 @@
+//! A tile: a small picture of a fault above a link. The home page and the lists of other pages are made of them.
+
+use crate::i18n::Lang;
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::sheet::Sheet;
+use yew::prelude::*;
+
+/// The styles of tiles, for a page that has some.
+pub fn sheet() -> Html {
+    html! { <Sheet css={include_str!("../../../static/tiles.css")} /> }
+}
+
+/// A picture in one language. Its file has an element on each line, and marks the words of a language with `lang`. It is
+/// part of the page, so that its colours are those of the theme.
+pub fn picture(svg: &str, lang: Lang) -> Html {
+    let other = lang.pick("lang=\"zh", "lang=\"en");
+    let own: String = svg.lines().filter(|line| !line.contains(other)).collect();
+    html! { <span class="tile__picture" aria-hidden="true" translate="no">{ Html::from_html_unchecked(own.into()) }</span> }
+}
+
+/// Fetches a lesson when the reader points at the way to it.
+pub fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
+    Callback::from(move |_| [Chunk::Lesson(id), Chunk::Actions].into_iter().for_each(Chunk::ahead))
+}
+
+/// What a tile shows.
+pub struct Tile {
+    /// See [`picture`].
+    pub picture: &'static str,
+    pub title: &'static str,
+    pub words: AttrValue,
+    pub address: String,
+}
+
+impl Tile {
+    /// All of it as one link. A list item of the class `tile` holds it, and what else belongs to it.
+    pub fn link(self, lang: Lang) -> Html {
+        html! {
+            <a class="tile__link" href={self.address}>
+                { picture(self.picture, lang) }
+                <span class="tile__title">{ self.title }</span>
+                <span class="tile__words">{ self.words }</span>
+            </a>
+        }
+    }
+}
