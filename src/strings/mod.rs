@@ -15,6 +15,7 @@ mod more;
 mod page;
 mod play;
 mod progress;
+mod reading;
 mod storage;
 pub(crate) mod values;
 
@@ -27,6 +28,7 @@ pub use more::MoreStrings;
 pub use page::Strings;
 pub use play::PlayStrings;
 pub use progress::ProgressStrings;
+pub use reading::ReadingStrings;
 pub use storage::StorageStrings;
 
 /// Declares a table of strings and its contents in each language.
@@ -75,7 +77,9 @@ mod tests {
         };
         let all = page::TABLE.iter().chain(home::TABLE).chain(more::TABLE);
         let all = all.chain(history::TABLE).chain(storage::TABLE).chain(super::play::TABLE).chain(actions::TABLE);
-        for (name, en, zh) in all.chain(lab::TABLE).chain(diagrams::TABLE).chain(super::progress::TABLE) {
+        for (name, en, zh) in
+            all.chain(lab::TABLE).chain(diagrams::TABLE).chain(super::progress::TABLE).chain(super::reading::TABLE)
+        {
             assert!(!en.is_empty() && !zh.is_empty(), "{name} is empty");
             assert_eq!(places(en), places(zh), "{name} has other places in Chinese");
         }

@@ -65,7 +65,7 @@ const lesson = Object.fromEntries(
         if (tab === 'code') await unfolded(lesson.page);
         await check(lesson, tab, tab === 'events' ? undefined : `#panel-${tab}`);
       }
-      for (const section of ['tasks', 'variants', 'setup', 'more']) {
+      for (const section of ['tasks', 'variants', 'setup']) {
         await lesson.show(section);
         await lesson.page.locator(`.story-column[data-tab=${section}] .${section}`).waitFor();
         await check(lesson, section, section === 'tasks' ? undefined : '.story-column');

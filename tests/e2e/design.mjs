@@ -103,7 +103,6 @@ export default {
     const lesson = await visits.visit({ path: `#/lesson/design?course=${course}`, before: () => localStorage.setItem('netsplit.id.0a1b', 's1') });
     const { page } = lesson;
     await lesson.show('more');
-    await page.locator('.more summary', { hasText: 'Every cure' }).click();
     await page.getByRole('link', { name: 'build a shop of your own' }).click();
     await part(page, 'server-2').click();
     await part(page, 'balancer').click();

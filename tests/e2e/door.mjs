@@ -8,7 +8,7 @@ import { LESSONS } from './lessons.mjs';
 const HOME = { ...NO_WORKER, ...LAPTOP, path: '' };
 const TWICE = 'One payment, and the customer is charged twice.';
 
-const said = (page, words) => page.locator('.hero [role=status]').getByText(words).waitFor();
+const said = (page, words) => page.locator('.glimpse [role=status]').getByText(words).waitFor();
 const reply = (page) => page.locator('.hero [data-pick^=message]');
 const hrefs = (links) => links.evaluateAll((all) => all.map((it) => it.getAttribute('href')));
 const opened = (page) => page.locator('.beside__fold[open]').evaluateAll((all) => all.map((it) => it.dataset.lesson));
@@ -44,7 +44,7 @@ export default {
   async 'the keyboard can do it, and with reduced motion nothing plays'(visits) {
     const { page } = await visits.visit({ ...HOME, calm: true });
     await page.locator('.hero .stage svg').waitFor();
-    const caption = () => page.locator('.hero [role=status]').innerText();
+    const caption = () => page.locator('.glimpse [role=status]').innerText();
     assert.equal(await caption(), 'Click the reply to lose it.');
     await reply(page).press('Enter');
     assert.equal(await caption(), TWICE);

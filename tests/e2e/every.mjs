@@ -104,7 +104,7 @@ export async function playStored(lesson, name, address, { isThorough = false } =
 /** Goes from the map into a lesson, takes steps, shares the run, goes back, and opens the link. Gives that link. */
 export async function fromMapAndBack(lesson, name, steps) {
   const { page } = lesson;
-  await page.locator(`.map a[href="#/lesson/${name}"]`).click();
+  await page.locator(`:is(.map, .home__design) a[href="#/lesson/${name}"]`).click();
   await page.waitForSelector('[data-role=run]');
   await page.locator('.lesson__story h1').waitFor({ state: 'attached' });
   assert.ok((await step(lesson, steps)) > 0);

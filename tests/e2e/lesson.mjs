@@ -180,6 +180,7 @@ export class Lesson {
     if ((await tab.isVisible()) && (await this.inView(`#tab-${part}`))) await tab.click();
     else await (await this.unfold('picker')).locator('.picker__parts').getByText(await tab.textContent()).click();
     if (part !== section) await this.page.locator(`[data-section=${section}]`).click();
+    if (section === 'more') await this.page.locator('[data-role=reading][aria-busy=false]').waitFor();
   }
 
   /** Makes a story's run the learner's, standing where it stood. A first fault would do so too, but sets it playing. */

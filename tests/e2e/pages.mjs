@@ -318,7 +318,7 @@ export default {
     assert.equal(await course.page.locator('[data-role=language]').count(), 0);
     await course.show('more');
     assert.equal(await course.page.locator('.solutions li').count(), 1, 'the solution of the one task');
-    await course.page.locator('.more').getByRole('link', { name: 'Show me a run' }).first().click();
+    await course.page.locator('.reader').getByRole('link', { name: 'Show me a run' }).first().click();
     await course.page.locator('.banner').waitFor();
     assert.match(course.page.url(), /course=l=retry/, 'a stored run leads out of no course');
     await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
@@ -424,8 +424,8 @@ export default {
     const lesson = await visits.visit(AT_START);
     assert.equal(await lesson.page.locator('.bar__pages').count(), 0);
     await lesson.show('more');
-    await lesson.page.locator('#panel-more nav').waitFor();
-    assert.deepEqual(await hrefs(lesson.page.locator('#panel-more nav a')), BESIDE);
+    await lesson.page.locator('.reader__end nav').waitFor();
+    assert.deepEqual(await hrefs(lesson.page.locator('.reader__end nav a')), BESIDE);
     await lesson.press('Help');
     await lesson.page.locator('dialog[open]').getByRole('link', { name: 'Teach' }).click();
     await shown(lesson.page, 'teach');

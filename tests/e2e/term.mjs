@@ -44,7 +44,7 @@ export default {
     await honest.page.getByRole('link', { name: /Open the lesson/ }).click();
     await solve(honest);
     await honest.tab('Reading').click();
-    await honest.page.locator('.quizzes').waitFor();
+    await honest.page.locator('#read-questions').waitFor();
     assert.equal(await honest.page.locator('.solutions').count(), 0);
     await honest.tab('Tasks').click();
     await honest.page.getByRole('link', { name: 'My homework' }).click();

@@ -242,8 +242,6 @@ async fn every_page_has_its_address_its_title_and_its_way_from_home() {
     let app = Mounted::<App>::with(()).await;
     wait_ms(50).await;
     assert!(app.all(".bar__pages").is_empty(), "a running lesson has no room for them");
-    app.click("#tab-more").await;
-    assert_eq!(links(&app, ".more nav"), pages);
     drop(app);
     for (address, title, page) in [
         ("#/tasks", EN.homework, "tasks"),

@@ -50,7 +50,7 @@ async fn home_shows_a_real_run_whose_reply_can_be_lost_before_it_is_sent() {
     assert_eq!(app.all(".glimpse .message").len(), 1, "a payment flies");
     app.click(".hero__start button").await;
     assert_eq!(app.all(".glimpse .message--lost").len(), 1);
-    assert_eq!(app.text(".hero [role=status]"), HomeStrings::EN.hero_lost);
+    assert_eq!(app.text(".glimpse [role=status]"), HomeStrings::EN.hero_lost);
 }
 
 #[wasm_bindgen_test]

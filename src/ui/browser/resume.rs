@@ -84,6 +84,24 @@ pub(in crate::ui) fn was_presented(entry: Option<&str>) -> bool {
     presented.is_some() && presented.as_deref() == entry
 }
 
+fn reading_key(entry: &str) -> String {
+    format!("netsplit.reading.{entry}")
+}
+
+/// Notes that an entry shows the tab *Reading*, scrolled down by so many pixels, or that it does so no more.
+pub(in crate::ui) fn set_read_at(entry: &str, top: Option<i32>) {
+    // Where nothing is kept, Back leads to the story.
+    let _ = storage().map(|storage| match top {
+        Some(top) => storage.set_item(&reading_key(entry), &top.to_string()),
+        None => storage.remove_item(&reading_key(entry)),
+    });
+}
+
+/// How far it was scrolled, if the entry was left in that tab.
+pub(in crate::ui) fn read_at(entry: &str) -> Option<i32> {
+    storage()?.get_item(&reading_key(entry)).ok()??.parse().ok()
+}
+
 /// Whether a run was kept for this entry of the history.
 pub fn is_kept() -> bool {
     entry().is_some_and(|entry| kept(&entry).is_some())

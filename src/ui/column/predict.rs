@@ -88,7 +88,7 @@ fn outcome(
 
 /// The feedback for a reader who chose this option wrongly. The list items match the options in order, and the last
 /// item also covers any remaining options.
-fn reply_to(chosen: usize, replies: &'static str) -> Option<&'static str> {
+pub(super) fn reply_to(chosen: usize, replies: &'static str) -> Option<&'static str> {
     let items = replies.split("<li>").skip(1);
     let item = items.take(chosen + 1).last()?;
     item.split("</li>").next()

@@ -12,6 +12,8 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+pub static STYLE: &str = include_str!("../../../static/logs.css");
+
 /// The widths of a row's heading and of a column, in pixels at letters of 14, with the term's noun and without it.
 const HEADING_PX: f64 = 88.0;
 const COLUMN_PX: [f64; 2] = [118.0, 62.0];
@@ -32,12 +34,16 @@ pub struct Props {
     /// Changes whenever the run has moved.
     pub revision: u32,
     pub is_far: bool,
+    /// The width to fill, where that is known. Nothing can be measured while a page is printed.
+    #[prop_or_default]
+    pub width_px: Option<f64>,
 }
 
 #[component]
 pub fn LogsPanel(props: &Props) -> Html {
     let (lang, frame) = (use_prefs().lang(), use_node_ref());
-    let width = use_size(&frame).x / if props.is_far { FAR } else { 1.0 };
+    let measured = use_size(&frame).x;
+    let width = props.width_px.unwrap_or(measured) / if props.is_far { FAR } else { 1.0 };
     let reader = use_mut_ref(LogReader::default);
     let chosen = use_state(|| None::<u64>);
     let is_narrow = width < WIDE_PX;

@@ -5,13 +5,11 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::inspector::logs::LogsPanel;
+use crate::ui::inspector::logs::{LogsPanel, STYLE};
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::run::OpenedRun;
 use kit::session::LogReader;
 use yew::prelude::*;
-
-const STYLE: &str = include_str!("../../../static/logs.css");
 
 impl LessonPage {
     /// The table, if the run has one.

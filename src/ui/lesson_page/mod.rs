@@ -45,7 +45,7 @@ use super::column::conditions::ConditionsQuery;
 use super::inspector::Queries;
 use super::model::act::{Act, Thing};
 use super::model::free_play_act::PlayAct;
-use super::model::modes::{Mode, Modes};
+use super::model::modes::{Mode, Modes, READING_TAB};
 use super::model::route::LessonRoute;
 pub use super::model::run::{OpenedRun, RunCell, cell};
 use super::site::share::Shared;
@@ -390,9 +390,9 @@ impl LessonPage {
         self.prefs.lang()
     }
 
-    /// Listens for keys, when the reader wants them.
+    /// Listens for keys, when the reader wants them. In the tab Reading they scroll.
     fn listen(&mut self) {
-        let wanted = self.prefs.settings.keys && self.run.is_some();
+        let wanted = self.prefs.settings.keys && self.run.is_some() && self.modes.tab != READING_TAB;
         self.keys = wanted.then(|| keys::listen_with_tools(self.links.act.clone(), self.links.play.clone())).flatten();
     }
 

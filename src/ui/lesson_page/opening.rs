@@ -2,7 +2,7 @@
 
 use super::actions_chunk::ACTIONS_SLOT;
 use super::deadline::Deadline;
-use super::{LessonPage, Links, Mode, Msg, Props, Words, sharing};
+use super::{Ask, LessonPage, Links, Mode, Msg, Props, Words, sharing};
 use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{Opening, living_run, stories};
@@ -16,8 +16,8 @@ use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::browser::site_url;
 use crate::ui::browser::texts;
 use crate::ui::model::act::Act;
-use crate::ui::model::modes::{Arrival, Event, Modes};
-use crate::ui::model::route::{CARD, LessonRoute, asked, asked_story, asks_playground};
+use crate::ui::model::modes::{Arrival, Event, Modes, READING_TAB};
+use crate::ui::model::route::{CARD, LessonRoute, READ, asked, asked_story, asks_playground};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::run::cell;
 use crate::ui::model::walk::walk_to;
@@ -64,7 +64,7 @@ pub type Opened = (Modes, Option<LinkError>);
 /// Whether an address opens a lesson that plays by itself, unless the reader wants lessons to open `from_start`.
 pub fn autoplays(route: &LessonRoute, from_start: bool) -> bool {
     let hash = site_url::asked();
-    let asks_place = asks_playground(&hash) || asked(&hash, CARD).is_some();
+    let asks_place = asks_playground(&hash) || asked(&hash, CARD).or(asked(&hash, READ)).is_some();
     let is_asked_for = route.brings_run() || route.embed || route.task.is_some() || asks_place;
     !(from_start || is_asked_for) && story(route).is_none() && enrolment::own().is_none()
 }
@@ -199,8 +199,13 @@ impl LessonPage {
             self.set_stops();
             self.enter_playground();
         }
-        if !resume::is_kept() {
+        let is_new = !resume::is_kept();
+        if is_new {
             self.report_unknown_card();
+        }
+        let was_read = self.source.entry.as_deref().and_then(resume::read_at).is_some();
+        if was_read || is_new && !route.embed && asked(&site_url::asked(), READ).is_some() {
+            self.links.ask.emit(Ask::Tab(READING_TAB));
         }
         self.keep_moments();
     }

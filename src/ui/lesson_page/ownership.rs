@@ -3,7 +3,7 @@
 use super::playback::Motion;
 use super::{LessonPage, Links, Mode};
 use crate::ui::model::act::Act;
-use crate::ui::model::modes::{Event, PLAY_TAB, TASKS_TAB};
+use crate::ui::model::modes::{Event, PLAY_TAB, READING_TAB, TASKS_TAB};
 use crate::ui::widgets::notices::Tone;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -50,7 +50,23 @@ impl LessonPage {
     /// Shows a tab, with the run that belongs to it.
     pub(super) fn show_tab(&mut self, tab: &'static str) {
         self.panes.inside = false;
+        if tab == READING_TAB {
+            self.before_reading();
+        }
         self.change(Event::Tab(tab));
+        self.listen();
+    }
+
+    /// That tab takes the stage's place, so nothing plays or is presented meanwhile.
+    fn before_reading(&mut self) {
+        // A run that plays by itself is not kept, so a reload would not come back here.
+        if self.modes.shown.mode == Mode::Alive {
+            self.restart_same(None);
+        }
+        if self.panes.presenter {
+            self.present(false);
+        }
+        self.pause();
     }
 
     /// Tells the run where to stop. A playground plays through to its outcomes.

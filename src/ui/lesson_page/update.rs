@@ -13,7 +13,7 @@ use crate::ui::browser::animation::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::storage;
 use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::modes::{Event, STORY_TAB, TASKS_TAB};
+use crate::ui::model::modes::{Event, PLAY_TAB, READING_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::widgets::notices::Tone;
 
 use wasm_bindgen_futures::spawn_local;
@@ -43,6 +43,10 @@ impl LessonPage {
     pub(super) fn act(&mut self, ctx: &Context<Self>, act: Act) {
         if !matches!(act, Act::Notice(_) | Act::Warn(_) | Act::CloseMenus | Act::MoreWords) {
             self.forget_news();
+            // The bar's menus act on a run that the tab Reading hides.
+            if self.modes.tab == READING_TAB && !matches!(act, Act::Share | Act::Questions(_) | Act::Stops(_)) {
+                self.show_tab(if self.is_free() { PLAY_TAB } else { STORY_TAB });
+            }
         }
         // The run is worth keeping from here on.
         fetch(ctx, Chunk::Links);

@@ -20,7 +20,7 @@ use crate::ui::column::story::Showing;
 use crate::ui::column::tracks::running_track;
 use crate::ui::model::act::{Act, Thing};
 use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::modes::{PLAY_TAB, STORY_TAB};
+use crate::ui::model::modes::{PLAY_TAB, READING_TAB, STORY_TAB};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
@@ -54,6 +54,7 @@ impl LessonPage {
             "lesson",
             self.panes.story.then_some("lesson--story"),
             self.is_free().then_some("lesson--free"),
+            (self.modes.tab == READING_TAB).then_some("lesson--reading"),
             (self.modes.shown.mode == Mode::Alive).then_some("lesson--alive")
         );
         html! {

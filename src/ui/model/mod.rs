@@ -16,6 +16,8 @@ pub mod modes;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod paths;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod reading;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub mod renumbering;
 pub mod route;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -164,6 +164,10 @@ pub fn asked_story(hash: &str) -> Option<&str> {
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) const CARD: &str = "card";
 
+/// The key of the part at which the tab *Reading* opens: `#/lesson/retry?read=lost.lost-reply`.
+#[cfg(target_arch = "wasm32")]
+pub(in crate::ui) const READ: &str = "read";
+
 /// The name that an address gives under this key.
 pub(in crate::ui) fn asked<'a>(hash: &'a str, key: &str) -> Option<&'a str> {
     name(hash.split_once('?')?.1, key)

@@ -13,11 +13,9 @@ pub fn cell(run: Box<dyn Session>) -> RunCell {
 }
 
 /// A run that was opened elsewhere.
-#[cfg(target_arch = "wasm32")]
 #[derive(Clone)]
 pub struct OpenedRun(pub RunCell);
 
-#[cfg(target_arch = "wasm32")]
 impl PartialEq for OpenedRun {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)

@@ -81,6 +81,6 @@ mod tests {
 
     #[test]
     fn an_unknown_card_leaves_the_run_at_its_start() {
-        assert_eq!(at("no-such-card").status().step, 0);
+        assert_eq!(at("no-such-card").status().now, crate::sim::Micros::ZERO);
     }
 }

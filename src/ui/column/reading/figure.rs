@@ -1,0 +1,74 @@
+//! A figure on the page. It has its room from the start, and its stage is drawn when it comes near.
+
+use super::printing;
+use crate::scene::ChartPlot;
+use crate::ui::inspector::chart::ChartView;
+use crate::ui::inspector::logs::LogsPanel;
+use crate::ui::model::reading::Figure;
+use crate::ui::stage::px;
+use gloo_events::EventListener;
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How far above or below the window a stage is drawn, in CSS pixels.
+const NEAR: f64 = 900.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub figure: Figure,
+}
+
+#[component]
+pub fn Drawing(Props { figure }: &Props) -> Html {
+    let stage = use_node_ref();
+    use_effect_with((stage.clone(), figure.svg.clone()), |(stage, svg)| {
+        let listeners = stage.cast().map(|stage| draw_when_needed(stage, svg.clone()));
+        move || drop(listeners)
+    });
+    let (width, height) = (px(figure.size.x), px(figure.size.y));
+    html! {
+        <>
+            <div ref={stage} class="stage" role="img" aria-label={figure.words.clone()} translate="no"
+                ~style={format!("--width:{width};--height:{height}")} />
+            if let Some((chart, window)) = figure.chart.clone() {
+                <div class="reader__chart">
+                    if matches!(chart.plot, ChartPlot::Lines(_)) {
+                        <p><span>{ window.from.to_string() }</span><span>{ (window.from + window.span).to_string() }</span></p>
+                    }
+                    <div class="chart"><ChartView chart={move |_| Some(chart.clone())} {window} revision=0 /></div>
+                </div>
+            }
+            if let Some(logs) = &figure.logs {
+                <div class="reader__logs">
+                    <LogsPanel run={logs.run.clone()} staging={logs.staging.clone()} revision=0 is_far=false width_px={logs.width_px} />
+                </div>
+            }
+        </>
+    }
+}
+
+/// Fills the element when it is near the window, or the page is printed. Yew might render it only after the print.
+fn draw_when_needed(stage: Element, svg: Rc<str>) -> Vec<EventListener> {
+    let window = web_sys::window().expect("a page has a window");
+    let is_drawn = Cell::new(false);
+    let draw = Rc::new(move |is_printing: bool| {
+        if !is_drawn.get() && (is_printing || is_near(&stage)) {
+            is_drawn.set(true);
+            stage.set_inner_html(&svg);
+        }
+    });
+    draw(false);
+    let moves = ["scroll", "resize"].map(|name| {
+        let draw = draw.clone();
+        EventListener::new(&window, name, move |_| draw(false))
+    });
+    moves.into_iter().chain(printing::listen(draw)).collect()
+}
+
+fn is_near(element: &Element) -> bool {
+    let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
+    let area = element.get_bounding_client_rect();
+    area.bottom() > -NEAR && area.top() < height + NEAR
+}

@@ -1,0 +1,70 @@
+//! The frame of the page: its contents, its title, and the order of its parts.
+
+use super::contents::{Contents, Entry};
+use super::place::use_place;
+use super::stories::use_stories;
+use super::{Source, printing, sections};
+use crate::lessons::{abouts, position};
+use crate::strings::ReadingStrings;
+use crate::ui::browser::prose::prose_text;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::browser::size::use_size;
+use crate::ui::inspector::logs;
+use yew::prelude::*;
+
+const STYLE: &str = include_str!("../../../../static/reading.css");
+
+/// The width of a card's sentences with the gap beside them, and the range of a figure's width there, in CSS pixels.
+const SENTENCES: f64 = 360.0;
+const FIGURE: core::ops::RangeInclusive<f64> = 560.0..=800.0;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub source: Source,
+}
+
+#[component]
+pub(super) fn Reading(Props { source }: &Props) -> Html {
+    let (lang, text) = (use_prefs().lang(), use_node_ref());
+    let strings = ReadingStrings::of(lang);
+    use_effect_with(text.clone(), |text| {
+        let listeners = text.cast().map(printing::unfold_answers);
+        move || drop(listeners)
+    });
+    // In steps, so that a scroll bar or a slight resize lays nothing out again.
+    let room = libm::floor(use_size(&text).x / 30.0) * 30.0;
+    let is_beside = room - SENTENCES >= *FIGURE.start();
+    let width = if is_beside { room - SENTENCES } else { room }.min(*FIGURE.end());
+    let stories = use_stories(source, width, lang);
+    let is_whole = stories.is_some() && source.prose.is_whole();
+    use_place(is_whole);
+    let (title, hook) = source.prose.get("hook").unwrap_or_default();
+    let lesson = position(source.lesson).map_or("", |place| abouts()[place].title.get(lang));
+    let mut parts: Vec<(Entry, Html)> = Vec::new();
+    if let Some(stories) = &stories {
+        parts.extend(stories.iter().enumerate().map(|(k, story)| story.part(source, (k + 1, stories.len()), lang)));
+        parts.extend(sections::all(source, lang));
+    }
+    let (entries, parts): (Vec<Entry>, Vec<Html>) = parts.into_iter().unzip();
+    html! {
+        <>
+            <Sheet css={logs::STYLE} />
+            <Sheet css={STYLE} />
+            <div class={classes!("reader", is_beside.then_some("reader--beside"))} data-role="reading"
+                ~style={format!("--figure:{width}px")} aria-busy={(!is_whole).to_string()}>
+                <Contents {entries} route={source.route()} can_print={is_whole} />
+                <div ref={text} class="reader__text">
+                    <header>
+                        <p class="reader__kicker">{ lesson }</p>
+                        <h2>{ title }</h2>
+                        { prose_text(hook) }
+                    </header>
+                    { for parts }
+                    if stories.is_none() { <p class="quiet" role="status">{ strings.playing }</p> }
+                    if is_whole { { sections::pages(source, lang) } }
+                </div>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,87 @@
+//! The questions of the page. Nothing is locked or graded.
+
+use super::figure::Drawing;
+use crate::i18n::fill;
+use crate::session::Answer;
+use crate::strings::ReadingStrings;
+use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::column::predict::{reply_to, standing};
+use crate::ui::model::reading::Question;
+use crate::ui::widgets::icons::icon;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct DisclosureProps {
+    pub title: &'static str,
+    /// The question, as HTML.
+    pub asked: &'static str,
+    /// What stands above the question, and below it.
+    #[prop_or_default]
+    pub figure: Option<Html>,
+    #[prop_or_default]
+    pub options: Html,
+    #[prop_or_default]
+    pub is_open: bool,
+    /// The answer.
+    pub children: Html,
+}
+
+/// A question, with its answer folded below.
+#[component]
+pub fn Disclosure(props: &DisclosureProps) -> Html {
+    let strings = use_prefs().strings();
+    html! {
+        <div class="reader__row reader__question">
+            <h3>{ props.title }</h3>
+            <div>
+                { props.figure.clone() }
+                { prose_text(props.asked) }
+                { props.options.clone() }
+                <details class="answer" open={props.is_open}>
+                    <summary>{ strings.more().quiz_answer }</summary>
+                    { props.children.clone() }
+                </details>
+            </div>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PredictionProps {
+    pub question: Rc<Question>,
+    pub prose: Prose,
+}
+
+/// A question about what the run does next. Choosing an option unfolds the explanation.
+#[component]
+pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html {
+    let (prefs, Question { view: question, figure }) = (use_prefs(), &**question);
+    let (lang, strings, chosen) = (prefs.lang(), ReadingStrings::of(prefs.lang()), use_state(|| None::<usize>));
+    let (title, html) = prose.get(&format!("predict.{}", question.id)).unwrap_or_default();
+    let (asked, rest) = halves(html);
+    let (explanation, replies) = halves(rest);
+    let right = question.answer.map_or(0, |answer| answer.right);
+    let options = question.options.iter().enumerate().map(|(index, text)| {
+        let ((class, sign), set) = (standing(index, chosen.map(|chosen| Answer { chosen, right })), chosen.setter());
+        html! {
+            <li><button type="button" {class} onclick={move |_| set.set(Some(index))}>{ sign.map(icon) }{ text.get(lang) }</button></li>
+        }
+    });
+    let options = html! { <ul class="reader__options">{ for options }</ul> };
+    let figure = figure
+        .clone()
+        .map(|figure| html! { <figure class="reader__figure" data-role="figure"><Drawing {figure} /></figure> });
+    let verdict = chosen.map(|chosen| if chosen == right { strings.right } else { strings.wrong });
+    let outcome =
+        question.options.get(right).map(|text| fill(prefs.strings().actions().predict_answer, &[text.get(lang)]));
+    html! {
+        <Disclosure {title} {asked} {figure} is_open={chosen.is_some()}
+            options={html! { <>{ options }<p class="unseen" role="status">{ verdict }</p></> }}>
+            <p><strong>{ verdict }</strong>{ " " }{ outcome }</p>
+            { chosen.filter(|chosen| *chosen != right).and_then(|chosen| reply_to(chosen, replies)).map(prose_text) }
+            { prose_text(explanation) }
+        </Disclosure>
+    }
+}

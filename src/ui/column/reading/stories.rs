@@ -1,0 +1,108 @@
+//! The stories of the page: playing them, and each as a section.
+
+use super::card::CardView;
+use super::contents::Entry;
+use super::question::Prediction;
+use super::{Source, place};
+use crate::i18n::{Lang, fill};
+use crate::lessons::{abouts, position, story_title};
+use crate::scene::Glyph;
+use crate::strings::ReadingStrings;
+use crate::ui::browser::deferred::{Slice, next_task};
+use crate::ui::browser::prose::prose_text;
+use crate::ui::browser::{chunks, enrolment};
+use crate::ui::model::reading::{Column, Passage, StoryReader};
+use crate::ui::model::stories::is_offered_in;
+use crate::ui::model::story_progress::StoryId;
+use crate::ui::stage::terms::legend;
+use kit::entry::SEED;
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// A story that was played.
+pub struct Story {
+    id: StoryId,
+    passages: Vec<Passage>,
+}
+
+type Stories = Option<Rc<[Story]>>;
+
+/// The stories that the course offers, with figures of this width. They are played first, since that gives the places of
+/// their questions and the sizes of their figures. Meanwhile those of the last width or language stay.
+#[hook]
+pub(super) fn use_stories(source: &Source, width: f64, lang: Lang) -> Stories {
+    let stories = use_state(Stories::default);
+    let (set, source) = (stories.setter(), source.clone());
+    use_effect_with((source.lesson, width, lang), move |_| {
+        let set = Rc::new(set);
+        if width > 0.0 {
+            let page = Rc::downgrade(&set);
+            spawn_local(async move { _ = play(source, (width, lang), page).await });
+        }
+        move || drop(set)
+    });
+    (*stories).clone()
+}
+
+/// Plays the stories in slices, for as long as the page wants them.
+async fn play(source: Source, (width, lang): (f64, Lang), page: Weak<UseStateSetter<Stories>>) -> Option<()> {
+    let name_of = |glyph: &Glyph| Some(legend(source.prose).find(|kind| kind.is_of(glyph))?.name);
+    let (lesson, column) = (chunks::opening(source.lesson)?, Column { width, lang, name_of: &name_of });
+    let is_offered = |id: &StoryId| source.course.as_ref().is_none_or(|it| is_offered_in(it, id.lesson, id.name()));
+    let (mut stories, mut slice) = (Vec::new(), Slice::begin());
+    for id in StoryId::of(source.lesson).filter(is_offered) {
+        // *Play from here* has the student's own seed. If the story stops short with that, the usual one shows all of it.
+        for seed in [enrolment::seed(SEED), SEED] {
+            let (mut reader, mut passages) = (StoryReader::new(lesson, id.place, seed)?, Vec::new());
+            while let Some(passage) = reader.next(column) {
+                passages.push(passage);
+                if slice.is_over() {
+                    next_task().await;
+                    page.upgrade()?;
+                    slice = Slice::begin();
+                }
+            }
+            if reader.is_at_end() || seed == SEED {
+                stories.push(Story { id, passages });
+                break;
+            }
+        }
+    }
+    page.upgrade()?.set(Some(stories.into()));
+    Some(())
+}
+
+impl Story {
+    /// Its entry in the contents, and its section. It has this number among so many.
+    pub(super) fn part(&self, source: &Source, (number, count): (usize, usize), lang: Lang) -> (Entry, Html) {
+        let (name, prose) = (self.id.name(), source.prose);
+        let title = position(source.lesson).map_or("", |lesson| story_title(abouts()[lesson], self.id.place, lang));
+        let mut entry = Entry::new(format!("story.{name}"), title.into());
+        let mut last = "";
+        let passages = self.passages.iter().map(|passage| match passage {
+            Passage::Card(card) => {
+                last = card.id;
+                let own = Entry::new(format!("{name}.{}", card.id), prose.title(&format!("story.{}", card.id)));
+                let view = html! { <CardView card={card.clone()} anchor={own.anchor.clone()} story={name} source={source.clone()} /> };
+                entry.within.push(own);
+                view
+            }
+            Passage::Question(question) => html! { <Prediction question={question.clone()} {prose} /> },
+        });
+        let passages: Vec<Html> = passages.collect();
+        let html = html! {
+            <section id={place::id(&entry.anchor)} tabindex="-1" data-story={name}>
+                <h2>
+                    { title }{ " " }
+                    if count > 1 { <small>{ fill(ReadingStrings::of(lang).story_of, &[&number.to_string(), &count.to_string()]) }</small> }
+                </h2>
+                { for passages }
+                if let Some((title, html)) = prose.get(&format!("end.{last}")) {
+                    <div class="reader__row reader__summary"><h3>{ title }</h3>{ prose_text(html) }</div>
+                }
+            </section>
+        };
+        (entry, html)
+    }
+}

@@ -1,0 +1,109 @@
+//! A moment of a run as a still picture, laid out for a column and cropped to what is drawn.
+
+use crate::i18n::Lang;
+use crate::scene::{Area, Chart, Glyph, Point, Stretch, decimal};
+use crate::session::Session;
+use crate::sim::Micros;
+use crate::ui::model::run::{OpenedRun, cell};
+use kit::board::{Board, Card, Layout, Look, Showing, Staging};
+use kit::session::{LogReader, Playable};
+use std::rc::Rc;
+
+/// The stage of a phone, on which the tests of every lesson find all its cards readable.
+const PHONE: Point = Point { x: 390.0, y: 412.0 };
+/// A narrower stage has the layout of a phone, and letters of 13 pixels instead of 14.
+const WIDE_MIN: f64 = 560.0;
+/// Zones and bent arrows reach this far beyond the plates and words.
+const MARGIN: f64 = 14.0;
+
+/// What the figures of a page have in common.
+#[derive(Copy, Clone)]
+pub struct Column<'a> {
+    /// In CSS pixels.
+    pub width: f64,
+    pub lang: Lang,
+    /// See [`Showing::name_of`].
+    pub name_of: &'a dyn Fn(&Glyph) -> Option<&'static str>,
+}
+
+/// The stage, and what the lesson shows below it.
+#[derive(Clone, PartialEq)]
+pub struct Figure {
+    /// An `svg` element.
+    pub svg: Rc<str>,
+    /// Its size in CSS pixels.
+    pub size: Point,
+    /// Its visible facts, for a screen reader.
+    pub words: String,
+    pub chart: Option<(Chart, Stretch)>,
+    pub logs: Option<Logs>,
+}
+
+/// A run whose table of logs is shown.
+#[derive(Clone, PartialEq)]
+pub struct Logs {
+    pub run: OpenedRun,
+    pub staging: Rc<Staging>,
+    pub width_px: f64,
+}
+
+impl Column<'_> {
+    /// The figure of a run's present moment, with the pins of a card.
+    pub fn figure(self, run: &dyn Session, card: Card) -> Figure {
+        let (staging, now) = (run.staging(Micros::ZERO, Some(card), self.lang), run.status().now);
+        let board = self.board(&staging, now);
+        let area = cropped(&board);
+        let zoom = if self.width >= WIDE_MIN && board.size.x < WIDE_MIN { 14.0 / 13.0 } else { 1.0 };
+        let view = [area.at.x - area.size.x / 2.0, area.at.y - area.size.y / 2.0, area.size.x, area.size.y];
+        let stretch = Stretch::fitted(Micros::ZERO, now, Micros::from_ms(4));
+        Figure {
+            svg: format!("<svg viewBox=\"{}\">{}</svg>", view.map(|it| decimal(it, 1)).join(" "), board.still(now))
+                .into(),
+            size: Point { x: area.size.x * zoom, y: area.size.y * zoom },
+            words: self.spoken(&board),
+            chart: run.chart_in(stretch, self.lang).map(|chart| (chart, stretch)),
+            logs: self.logs(run, staging),
+        }
+    }
+
+    /// The lowest layout on which every word and pin has room.
+    pub(super) fn board(self, staging: &Staging, now: Micros) -> Board {
+        let draw = |size: Point| {
+            let mut layout = Layout::compact();
+            layout.update(staging, size);
+            Board::new(staging.clone(), &layout, Showing { now, resting: true, lang: self.lang, name_of: self.name_of })
+        };
+        let tall = Point { x: self.width.min(510.0), ..PHONE };
+        let wide = [375.0, 440.0].map(|y| Point { x: self.width, y });
+        let sizes = wide.into_iter().filter(|_| self.width >= WIDE_MIN).chain([tall]);
+        sizes.map(draw).find(|board| board.flaws().is_empty()).unwrap_or_else(|| draw(PHONE))
+    }
+
+    fn spoken(self, board: &Board) -> String {
+        let nodes = board.figures.iter().filter(|it| !it.is_dot && !it.class.contains("--absent")).map(|it| &*it.words);
+        let is_named = |look: &Look| !look.is_dot() && !look.class().contains("--dim");
+        let messages = board.scene.messages.iter().zip(&board.couriers);
+        let messages = messages.filter(|(_, it)| is_named(&it.look)).map(|(it, _)| &*it.words);
+        let all = [&*board.lamp_words].into_iter().chain(nodes).chain(messages);
+        Vec::from_iter(all.filter(|words| !words.is_empty())).join(self.lang.pick("; ", "；"))
+    }
+
+    fn logs(self, run: &dyn Session, staging: Staging) -> Option<Logs> {
+        LogReader::about(run).filter(|(_, is_usual)| *is_usual)?;
+        Some(Logs { run: OpenedRun(cell(run.fork()?)), staging: Rc::new(staging), width_px: self.width - MARGIN })
+    }
+}
+
+/// The part of a board that has something on it. A backdrop, such as a ring, may reach anywhere.
+fn cropped(board: &Board) -> Area {
+    let whole = Area { at: Point { x: board.size.x / 2.0, y: board.size.y / 2.0 }, size: board.size };
+    let Some(drawn) = board.drawing().filter(|_| board.scene.backdrop.is_empty()) else {
+        return whole;
+    };
+    let span = |middle: f64, side: f64, most: f64| {
+        let (from, to) = ((middle - side / 2.0 - MARGIN).max(0.0), (middle + side / 2.0 + MARGIN).min(most));
+        ((from + to) / 2.0, to - from)
+    };
+    let (x, y) = (span(drawn.at.x, drawn.size.x, board.size.x), span(drawn.at.y, drawn.size.y, board.size.y));
+    Area { at: Point { x: x.0, y: y.0 }, size: Point { x: x.1, y: y.1 } }
+}

@@ -1,0 +1,105 @@
+//! A story as the tab *Reading* has it: its cards and questions in order, each taken from the story's own run.
+
+mod figure;
+#[cfg(all(test, not(feature = "split")))]
+mod tests;
+
+pub use figure::{Column, Figure};
+
+use super::walk::{Stop, Walk};
+use crate::lessons::Opening;
+use crate::scene::Subject;
+use crate::session::{Params, PredictionView, Session};
+use crate::sim::{Input, Micros};
+use kit::board;
+use kit::session::Playable;
+use std::rc::Rc;
+
+/// A card or a question.
+#[derive(Clone, PartialEq)]
+pub enum Passage {
+    Card(Rc<Card>),
+    Question(Rc<Question>),
+}
+
+#[derive(Clone, PartialEq)]
+pub struct Question {
+    /// It has its answer.
+    pub view: PredictionView,
+    /// The moment at which it is asked, if the story has acted since the last card's figure.
+    pub figure: Option<Figure>,
+}
+
+#[derive(Clone, PartialEq)]
+pub struct Card {
+    pub id: &'static str,
+    pub figure: Figure,
+    pub replay: Option<Replay>,
+}
+
+/// The end of the replay without a safeguard that a card offers.
+#[derive(Clone, PartialEq)]
+pub struct Replay {
+    pub figure: Figure,
+    /// What comes of the story, and of the replay.
+    pub outcomes: [String; 2],
+}
+
+/// Reads one story, a passage at a time.
+pub struct StoryReader {
+    lesson: &'static Opening,
+    run: Box<dyn Session>,
+    walk: Walk,
+    /// How many acts the last figure had behind it.
+    acts: usize,
+}
+
+impl StoryReader {
+    /// For the story at this place in a lesson.
+    pub fn new(lesson: &'static Opening, place: usize, seed: u64) -> Option<Self> {
+        let settings = (lesson.tracks)().get(place).map_or(&[][..], |track| track.params);
+        let params = Params::defaults(lesson.params).with_each(lesson.params, settings).ok()?;
+        Some(Self { lesson, run: (lesson.open)(params, seed).ok()?, walk: Walk::default(), acts: 0 })
+    }
+
+    pub fn next(&mut self, column: Column) -> Option<Passage> {
+        let stop = self.walk.next(&mut *self.run)?;
+        let acts = self.run.script().0.len();
+        let has_acted = core::mem::replace(&mut self.acts, acts) != acts;
+        let Stop::Card(place) = stop else {
+            let figure = has_acted.then(|| column.figure(&*self.run, unpinned(&*self.run)));
+            self.run.answer(0);
+            return Some(Passage::Question(Rc::new(Question { view: self.run.prediction()?, figure })));
+        };
+        let (id, card) = (self.run.story()[place].id, self.run.card(place, column.lang)?);
+        Some(Passage::Card(Rc::new(Card {
+            id,
+            figure: column.figure(&*self.run, card),
+            replay: self.replay(id, column),
+        })))
+    }
+
+    /// Whether the run has come to the story's last card. With some seeds it cannot.
+    pub fn is_at_end(&self) -> bool {
+        self.run.story().last().is_none_or(|card| card.reached.is_some())
+    }
+
+    fn replay(&self, card: &str, column: Column) -> Option<Replay> {
+        let without = self.run.without().iter().find(|it| it.card == card)?;
+        let both = without.both(&*self.run, self.lesson.open).ok()?;
+        let outcomes = both.each_ref().map(|run| run.outcome(card, column.lang));
+        Some(Replay { figure: column.figure(&*both[1], unpinned(&*both[1])), outcomes })
+    }
+}
+
+/// A card that shows every node that was asked, or that has sent or been sent anything so far.
+fn unpinned(run: &dyn Session) -> board::Card {
+    let messages = run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows;
+    let asked = run.script().0.into_iter().filter_map(|act| match act.input {
+        Input::Request(node, _) => Some(node),
+        _ => None,
+    });
+    let nodes = messages.iter().flat_map(|message| [message.from, message.to]).chain(asked);
+    // A pin that follows an empty one is not drawn.
+    board::Card { pins: vec![None, Some(Subject::Nodes(nodes.collect()))], ..board::Card::default() }
+}

@@ -1,0 +1,78 @@
+use super::*;
+use crate::i18n::Lang;
+use crate::lessons::{Entry, all, find, prose, stories};
+use crate::scene::Glyph;
+use std::collections::BTreeSet;
+use testkit::suites::drive::press;
+
+fn column(width: f64, lang: Lang) -> Column<'static> {
+    Column { width, lang, name_of: &|_: &Glyph| None }
+}
+
+/// A lesson's first story as the page plays it, at sixty frames a second.
+fn played(lesson: &'static Entry) -> Box<dyn Session> {
+    let mut run = StoryReader::new(lesson.opening, 0, 1).unwrap().run;
+    while press(&mut *run).is_some() {}
+    run
+}
+
+/// The questions that a run has met. Their steps depend on the frames at which the story acts.
+fn questions(run: &dyn Session) -> BTreeSet<usize> {
+    run.questions_met().into_iter().map(|(index, _)| index).collect()
+}
+
+#[test]
+fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
+    for lesson in all() {
+        let (id, mut sections) = (lesson.about.id, Vec::new());
+        for place in 0..stories(id).len() {
+            let column = column(700.0, Lang::ALL[place % 2]);
+            let mut reader = StoryReader::new(lesson.opening, place, 1).unwrap();
+            while let Some(passage) = reader.next(column) {
+                match passage {
+                    Passage::Card(card) => {
+                        let (run, at) = (&*reader.run, reader.run.story().iter().position(|it| it.id == card.id));
+                        let staging = run.staging(Micros::ZERO, run.card(at.unwrap(), column.lang), column.lang);
+                        assert_eq!(column.board(&staging, run.status().now).flaws(), [""; 0], "{id}: {}", card.id);
+                        let pins = card.figure.svg.matches("<g class=\"pin\">").count();
+                        assert_eq!(pins, staging.card.unwrap().pins.len(), "{id}: {}", card.id);
+                        assert!(
+                            card.figure.size.x <= column.width && !card.figure.words.is_empty(),
+                            "{id}: {}",
+                            card.id
+                        );
+                        sections.extend(card.replay.as_ref().map(|_| format!("without.{}", card.id)));
+                        sections.push(format!("story.{}", card.id));
+                    }
+                    Passage::Question(question) => {
+                        let view = &question.view;
+                        assert!(view.answer.unwrap().right < view.options.len(), "{id}: {}", view.id);
+                    }
+                }
+            }
+            assert!(reader.is_at_end(), "{id}, story {place}");
+            if place == 0 {
+                assert_eq!(questions(&*reader.run), questions(&*played(lesson)), "{id}");
+            }
+        }
+        let is_of_story = |name: &&str| name.starts_with("story.") || name.starts_with("without.");
+        let written = prose(id, Lang::En).iter().map(|section| section.0).filter(is_of_story);
+        assert_eq!(Vec::from_iter(written.filter(|name| !sections.iter().any(|it| it == name))), [""; 0], "{id}");
+    }
+}
+
+#[test]
+fn a_figure_is_cropped_to_its_nodes_and_a_replay_ends_otherwise() {
+    let mut reader = StoryReader::new(find("retry").unwrap().opening, 0, 1).unwrap();
+    let passages = core::iter::from_fn(|| reader.next(column(700.0, Lang::En)));
+    let cards: Vec<_> =
+        passages.filter_map(|it| if let Passage::Card(card) = it { Some(card) } else { None }).collect();
+    let first = &cards[0].figure;
+    assert!(
+        first.size.y < 300.0 && first.words.contains("pay 5") && !first.words.contains("Backup"),
+        "{}",
+        first.words
+    );
+    let replay = cards.iter().find_map(|card| card.replay.as_ref()).unwrap();
+    assert!(replay.figure.words.contains("2×") && replay.outcomes[0] != replay.outcomes[1], "{}", replay.figure.words);
+}

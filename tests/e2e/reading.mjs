@@ -1,0 +1,100 @@
+// The tab Reading: the lesson as one illustrated page. Native tests draw the figures of every lesson.
+
+import assert from 'node:assert/strict';
+import { findings } from './access.mjs';
+import { LAPTOP, PHONE } from './browser.mjs';
+import { LESSONS } from './lessons.mjs';
+
+const FIGURE = '[data-role=figure]';
+const WHOLE = '[data-role=reading][aria-busy=false]';
+
+const cardsOf = (id) => LESSONS.find((lesson) => lesson.id === id).stories.flatMap((story) => story.cards);
+const drawn = (page) => page.locator(`${FIGURE}:has(.stage svg)`).count();
+const height = (page) => page.evaluate(() => document.documentElement.scrollHeight);
+const top = (locator) => locator.evaluate((it) => Math.round(it.getBoundingClientRect().top));
+
+/** The size of the smallest letters in the figures, in CSS pixels. */
+function smallestLetters(page) {
+  const sizes = (all) => all.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a);
+  return page.locator(`${FIGURE} .stage text:visible`).evaluateAll(sizes).then((all) => Math.min(...all));
+}
+
+async function open(visits, query, options) {
+  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${query}`, ...options });
+  await lesson.page.locator(WHOLE).waitFor();
+  return lesson;
+}
+
+export default {
+  async 'every card has a figure, which is drawn when it is near and moves no text'(visits) {
+    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/retry' });
+    const { page } = lesson;
+    await lesson.show('more');
+    const [count, before] = [cardsOf('retry').length, await height(page)];
+    assert.equal(await page.locator(`[data-card] ${FIGURE}`).count(), count);
+    assert.ok((await drawn(page)) < count / 2);
+    assert.equal(await page.locator('[data-role=run]').isVisible(), false);
+    await page.keyboard.press('PageDown');
+    await page.waitForFunction(() => scrollY > 300);
+    await page.locator('.reader__contents').getByRole('link', { name: 'The retry storm' }).click();
+    await page.locator('[data-card=load] .chart svg').waitFor();
+    await page.locator('.reader__contents [aria-current]', { hasText: 'Twenty clients' }).waitFor();
+    // The browser prints as soon as this event is over.
+    const undrawn = () => (dispatchEvent(new Event('beforeprint')), document.querySelectorAll('.reader .stage:empty').length);
+    assert.equal(await page.evaluate(undrawn), 0);
+    await page.emulateMedia({ media: 'print' });
+    assert.equal(await page.locator('.reader .answer:not([open]), .reader__play:visible').count(), 0);
+    assert.equal(await page.locator('.reader__layer:visible').count(), await page.locator('.reader__layer').count());
+    await page.emulateMedia({ media: 'screen' });
+    await page.locator('.reader .answer[open]').first().waitFor({ state: 'detached' });
+    await page.waitForFunction((before) => document.documentElement.scrollHeight === before, before);
+    assert.ok((await smallestLetters(page)) >= 13.95);
+  },
+
+  async 'a card has an address, plays from there, and Back and a reload return to the place'(visits) {
+    const lesson = await open(visits, 'retry?read=lost.known-key');
+    const { page } = lesson;
+    const card = page.locator('[data-card=known-key]');
+    assert.ok(Math.abs((await top(card)) - 60) < 10);
+    const [story, replay] = [0, 1].map((nth) => card.locator('[role=img]').nth(nth));
+    assert.match(await story.getAttribute('aria-label'), /charged\D*1×/);
+    const before = await height(page);
+    await card.getByRole('button', { name: /without a key/ }).click();
+    assert.match(await replay.getAttribute('aria-label'), /charged\D*2×/);
+    assert.deepEqual([await story.isVisible(), await replay.isVisible(), await height(page)], [false, true, before]);
+    await page.evaluate(() => scrollBy(0, -77));
+    await lesson.drawn();
+    const place = await top(card);
+    await card.getByRole('link', { name: /^Play from here/ }).click();
+    await page.locator('.story__step[data-story=known-key]').waitFor();
+    for (const come of [() => page.goBack(), () => page.reload()]) {
+      await come();
+      await page.locator(WHOLE).waitFor();
+      assert.equal(await top(card), place);
+    }
+    await lesson.show('story');
+    await page.reload();
+    await page.locator('[data-role=run]').waitFor();
+  },
+
+  async 'an answer unfolds its explanation, on a phone, in Chinese and dark, and axe finds nothing'(visits) {
+    const { page } = await open(visits, 'retry?read=lost.lost-reply', { ...PHONE, lang: 'zh', theme: 'dark' });
+    const question = page.locator('[data-card=lost-reply] + .reader__question');
+    await question.getByRole('button').first().tap();
+    assert.match(await question.locator('.answer[open]').innerText(), /不太对。/);
+    await question.getByRole('button').last().tap();
+    assert.match(await question.locator('.answer[open]').innerText(), /答对了。/);
+    assert.ok((await smallestLetters(page)) >= 12.95);
+    await page.evaluate(() => scrollTo(0, 0));
+    assert.deepEqual(await findings(page), []);
+  },
+
+  async 'it hides the stories and solutions that a course hides, and its links stay in the course'(visits) {
+    const course = 'hide=1&l=raft&v=1';
+    const { page } = await open(visits, `raft?read=1&course=${course}`);
+    assert.deepEqual(await page.locator('.reader [data-story]').evaluateAll((all) => all.map((it) => it.dataset.story)), ['raft']);
+    assert.equal(await page.locator('.reader :is(.solutions, .reader__end details)').count(), 0);
+    const links = await page.locator('.reader a[href^="#/lesson"]:not(.prose *)').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
+    assert.ok(links.length > 20 && links.every((link) => link.endsWith(`course=${course}`)));
+  },
+};
