@@ -105,8 +105,8 @@ pub static FAMOUS: [Famous; 12] = [
         show: "variant.quorums-apart",
         title: Text::new("ScyllaDB, 2019: two quorums that do not meet", "ScyllaDB，2019\u{a0}年：互不相交的两个多数派"),
         words: Text::new(
-            "A new machine replaced an old one without its memory of accepted values. A quorum could then decide something else.",
-            "新机器顶替旧机器时，没有带上已接受的值。此后，另一个多数派就可能作出不同的决定。",
+            "If a new machine replaces an old one without its memory of accepted values, a quorum can decide something else.",
+            "如果新机器顶替旧机器时没有带上已接受的值，另一个多数派就可能作出不同的决定。",
         ),
         source: ("scylladb #5251", "https://github.com/scylladb/scylladb/issues/5251"),
     },

@@ -41,6 +41,7 @@ super::tables! {
     // The form
     intro: "Check a history recorded by the clients of any system. It is linearizable if every operation can be placed at one instant between its call and its answer, so that a single copy would have given the same answers.",
         "检查任意系统的客户端记录下来的历史。如果能在每个操作的调用与答复之间各取一个瞬间，使单个副本按此顺序执行也给出同样的答复，历史就是可线性化的。";
+    to_form: "Check your own", "检查自己的历史";
     private: "The check runs on your device. Nothing leaves your browser.", "检查在你的设备上进行，任何内容都不会离开浏览器。";
     examples: "Examples:", "示例：";
     text: "Paste a history, or drop a file here", "粘贴历史，或把文件拖到这里";

@@ -61,6 +61,21 @@ tables! {
     grade_no: "no", "否";
 
     // A teacher makes a course
+    teach_lecture: "Give a lecture", "讲一堂课";
+    teach_lecture_note: "Press P in any lesson for presenter mode, which a clicker drives. Each lesson's guide has its questions, solutions and a worksheet.",
+        "在任何一课中按 P 进入演示模式，可以用翻页笔操作。每课的教师指南都有提问、解答和练习单。";
+    teach_set: "Set homework", "布置作业";
+    teach_set_note: "Choose lessons and tasks, and give your class one link, or a SCORM package for your learning platform. Nobody needs an account.",
+        "选好课和任务，给全班一个链接，或者一个可导入教学平台的 SCORM 包。谁都不需要注册。";
+    teach_marks: "Get the marks", "得到成绩";
+    teach_marks_note: "Open the files that students handed in. Every run is replayed in your browser, and the marks go into your gradebook's file.",
+        "打开学生提交的文件。每次运行都会在你的浏览器里重放，成绩可以填入成绩册文件。";
+    teach_offline: "Teach without a network", "没有网络也能上课";
+    teach_offline_note: "Save the site in this browser before you go to the lecture hall.", "去教室之前，先把整个网站保存在这个浏览器里。";
+    teach_paths: "Start from a path", "从一条路线开始";
+    teach_path_minutes: "Their first stories take {0} minutes in all.", "各课的第一个故事共需 {0} 分钟。";
+    teach_path_use: "Make a course of it", "以此创建课程安排";
+    teach_as_student: "What a student sees:", "学生看到的页面：";
     teach_course: "Make a course", "制作课程安排";
     teach_intro: "Choose the lessons, and what your class will see of each. One link holds everything: no account is needed, and nothing is stored on a server.",
         "选择课程，再选定班级能看到其中的哪些内容。一个链接就包含全部设置：无需账号，服务器上也不保存任何数据。";
@@ -102,9 +117,9 @@ tables! {
     broken_intro: "Every protocol here has variants that leave out one rule. Each entry gives the mistake, the property that it breaks, and a run that shows it. It also names real systems with the same mistake, or the closest known case.",
         "这里的每个协议都有去掉一条规则的变体。每个变体列出：错在哪里、破坏了哪条性质、一次能看到出错的运行，以及据我们所知犯过同样错误或最接近它的真实系统。";
     famous: "Famous failures", "著名故障";
-    famous_intro: "Each of these happened to a real system or was described for one. The runs come from the lessons: press play, stop where you like, and change what happened.",
-        "下列故障都发生在真实系统中，或是对真实系统的分析。每次运行都取自课程：点播放，随时停下，亲手改写经过。";
-    famous_play: "Play it", "播放";
+    famous_intro: "Each of these happened to a real system or was described for one. Each opens a run from a lesson with the same kind of fault: play it, stop where you like, and change what happened.",
+        "下列故障都发生在真实系统中，或是对真实系统的分析。点开任何一个，就能看到课程中同类故障的一次运行：可以播放、随时停下，亲手改写经过。";
+    famous_source: "Source:", "来源：";
     broken_all: "All lessons", "全部课程";
     broken_here: "Link to: {0}", "链接到：{0}";
     broken_breaks: "What it breaks", "破坏的性质";

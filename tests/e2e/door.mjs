@@ -88,7 +88,7 @@ export default {
     const entry = (name) => page.locator('.bar__pages').getByRole('link', { name, exact: true });
     const isAtMap = () => Math.abs(document.querySelector('.home__map')?.getBoundingClientRect().top) < 100;
     await page.locator('[data-page=teach] h1').waitFor();
-    assert.deepEqual(await hrefs(page.locator('h1 + .beside__row a')), ['#/guide', '#/course', '#/tasks']);
+    assert.deepEqual(await hrefs(page.locator(':is([data-role=ways], [data-role=as-student]) a')), ['#/guide', '#/course', '#/tasks']);
     await entry('Lab').click();
     await page.locator('[data-page=broken] h1').waitFor();
     assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/broken', '#/compare', '#/history']);
@@ -131,5 +131,35 @@ export default {
     assert.deepEqual(await page.evaluate(() => [scrollY, document.activeElement.localName]), [0, 'body']);
     await page.getByRole('link', { name: 'Side by side' }).click();
     await page.locator('.compare .stage svg').nth(1).waitFor();
+  },
+
+  async 'the tools show their picture on the first screen, and the lists a picture on each tile'(visits) {
+    const { page } = await visits.visit({ ...HOME, path: '#/guide', calm: true });
+    const open = async (hash, selector) => {
+      await page.evaluate((hash) => (location.hash = hash), hash);
+      await page.locator(selector).first().waitFor();
+      return page.locator(selector);
+    };
+    for (const screen of [LAPTOP, PHONE]) {
+      await page.setViewportSize({ width: screen.width, height: screen.height });
+      for (const [hash, picture] of [['#/history', '.checker .lanes'], ['#/compare', '.compare .stage']]) {
+        const { y, height } = await (await open(hash, picture)).first().boundingBox();
+        assert.ok(y + height <= screen.height, `${hash} at ${screen.width}: ${y} + ${height}`);
+      }
+    }
+    for (const [hash, tiles, count] of [['#/guide', 'li.tile', LESSONS.length], ['#/broken', 'details.tile', LESSONS.length], ['#/lesson/workshop', 'ol > .tile', 10]]) {
+      assert.equal(await (await open(hash, tiles)).locator('.tile__picture svg').count(), count, hash);
+    }
+  },
+
+  async 'a path on the page for teachers fills the editor, and Back undoes that'(visits) {
+    const { page } = await visits.visit({ ...HOME, path: '#/teach?l=raft&v=1' });
+    const title = page.getByLabel('Course title');
+    await title.fill('Week 3');
+    await page.locator('[data-role=paths] a').last().click();
+    await page.locator('#teach-course:focus').waitFor();
+    assert.equal(await title.inputValue(), 'For one afternoon');
+    await page.goBack();
+    await page.waitForFunction(() => document.querySelector('[data-role=title]').value === 'Week 3');
   },
 };

@@ -70,8 +70,9 @@ export default {
       const failures = page.locator('[data-famous]');
       await failures.first().waitFor();
       assert.ok((await failures.count()) >= 10);
+      assert.equal(await failures.locator('svg').count(), await failures.count(), 'each has a picture');
       assert.deepEqual(await findings(page), []);
-      await failures.filter({ hasText: 'Cloudflare' }).locator('.btn--primary').click();
+      await failures.filter({ hasText: 'Cloudflare' }).locator('.tile__link').click();
       await page.locator('[data-role=run]').waitFor();
     }
   },

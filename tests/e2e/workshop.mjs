@@ -226,7 +226,7 @@ export default {
     assert.match(await page.locator('dialog[open] textarea').inputValue(), /Ada.*workshop.*election.*\?run=/);
     await page.keyboard.press('Escape');
     await page.evaluate(() => (location.hash = '#/lesson/workshop'));
-    assert.match(await page.locator('li:has(.workshop__passed)').innerText(), /Elect a leader/);
+    assert.match(await page.locator('li:has(.tile__foot--good)').innerText(), /Elect a leader/);
   }),
 
   'every assignment has the digest that it has natively': tagged(['firefox'], async (visits) => {

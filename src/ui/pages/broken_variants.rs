@@ -75,7 +75,7 @@ pub fn Broken(props: &Props) -> Html {
             if !is_there {
                 <p class="quiet" role="status">{ Strings::of(lang).words_coming }</p>
             }
-            <div>{ for entries.map(fold) }</div>
+            <div class="tiles">{ for entries.map(fold) }</div>
         </>
     }
 }
@@ -95,7 +95,7 @@ fn of_lesson(entry: &'static Entry, is_open: bool, prose: Prose, lang: Lang) -> 
         count: fill(LabStrings::of(lang).course_variants, &[&count]),
         is_open,
     };
-    fold.around(html! { { for cases } }, lang)
+    fold.into_tile(html! { { for cases } }, lang)
 }
 
 /// The details of a breakage: a description of the property, and how the violation is found.

@@ -10,6 +10,22 @@ pub fn sheet() -> Html {
     html! { <Sheet css={include_str!("../../../static/tiles.css")} /> }
 }
 
+/// Pictures by their names.
+pub type Pictures = &'static [(&'static str, &'static str)];
+
+/// The [`Pictures`] with these names in a folder of `static/pictures`.
+macro_rules! pictures {
+    ($folder:literal: $($name:literal)*) => {
+        &[$(($name, include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/static/pictures/", $folder, "/", $name, ".svg"))),)*]
+    };
+}
+pub(in crate::ui) use pictures;
+
+/// Empty if there is none of that name.
+pub fn find_picture(all: Pictures, name: &str) -> &'static str {
+    all.iter().find(|(own, _)| *own == name).map_or("", |(_, svg)| svg)
+}
+
 /// A picture in one language. Its file has an element on each line, and marks the words of a language with `lang`. It is
 /// part of the page, so that its colours are those of the theme.
 pub fn picture(svg: &str, lang: Lang) -> Html {

@@ -41,7 +41,7 @@ pub struct PageProps {
 #[component]
 pub fn ComparePage(props: &PageProps) -> Html {
     let PageProps { lang, detail } = props;
-    let (lang, lab) = (*lang, LabStrings::of(*lang));
+    let lang = *lang;
     let detail = match detail.as_str() {
         "" => COMPARISONS[0].id,
         asked => asked,
@@ -67,8 +67,7 @@ pub fn ComparePage(props: &PageProps) -> Html {
     html! {
         <>
             <h1>{ Strings::of(lang).compare }</h1>
-            <p>{ lab.compare_intro }</p>
-            <nav class="beside__row" aria-label={Strings::of(lang).compare}>{ for COMPARISONS.iter().map(link) }</nav>
+            <nav class="beside__row beside__choices" aria-label={Strings::of(lang).compare}>{ for COMPARISONS.iter().map(link) }</nav>
             { shown }
             <Own {lang} />
         </>
@@ -198,10 +197,11 @@ impl Component for Compare {
         let stages = sides.enumerate().map(|(place, ((_, view), name))| self.stage(ctx, place, view, name));
         html! {
             <section data-seed={self.seed.to_string()} data-playing={self.playing.to_string()}>
-                <h2>{ shown.title.clone() }</h2>
+                <h2 class="unseen">{ shown.title.clone() }</h2>
                 <p>{ shown.happens }</p>
                 { self.controls(ctx) }
                 <div class="compare">{ for stages }</div>
+                <p>{ LabStrings::of(*lang).compare_intro }</p>
                 if self.runs.is_over() { <p class="notice" role="status">{ LabStrings::of(*lang).compare_over }</p> }
                 { numbers(*lang, &self.runs, shown, &ctx.link().callback(Msg::Open)) }
                 <p>{ shown.words }</p>
@@ -304,7 +304,7 @@ impl Compare {
             }
         };
         html! {
-            <div class="beside__row">
+            <div class="beside__row beside__choices">
                 <button type="button" class="btn btn--primary" onclick={link.callback(|_: MouseEvent| Msg::Toggle)}>
                     { icon(sign) }{ name }
                 </button>

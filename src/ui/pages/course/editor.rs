@@ -2,6 +2,7 @@
 //! and can be edited later.
 
 use super::lesson_editor::Choosing;
+use super::overview::{EDITOR, overview, show_editor};
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
@@ -9,15 +10,13 @@ use crate::lessons;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks::{self, use_chunks};
 use crate::ui::browser::classroom_url;
-use crate::ui::browser::focus::come_to;
 use crate::ui::browser::site_url;
 use crate::ui::model::route::{Page, Route};
 use crate::ui::pages::class::CLASS_SLOT;
 use crate::ui::pages::homework::assignments;
 use crate::ui::pages::lesson_prose::{every_lesson, use_words};
-use crate::ui::site::map::page_link;
-use crate::ui::site::offline::KeepOffline;
 use crate::ui::widgets::copy_button::CopyButton;
+use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -35,7 +34,7 @@ pub fn Teach(props: &Props) -> Html {
     let lang = props.lang;
     let lab = LabStrings::of(lang);
     let words = use_words(every_lesson(), false, lang);
-    let syllabus = use_state(of_address);
+    let syllabus = use_syllabus();
     let chosen = syllabus.course.lessons.iter().filter_map(|it| chunks::known_id(&it.lesson));
     let tasks = use_words(chosen.collect(), true, lang);
     let coming = use_chunks(&[chunks::CLASS_CHUNK]);
@@ -61,14 +60,8 @@ pub fn Teach(props: &Props) -> Html {
     html! {
         <>
             <h1>{ Strings::of(lang).for_teachers }</h1>
-            <div class="beside__row">
-                <button type="button" class="btn" onclick={|_| come_to("[data-role=earlier]")}>{ lab.grade_title }</button>
-                { page_link(Strings::of(lang), Page::Guide, "") }
-                { page_link(Strings::of(lang), Page::Course, "") }
-                { page_link(Strings::of(lang), Page::Tasks, "") }
-                <KeepOffline />
-            </div>
-            <h2>{ lab.teach_course }</h2>
+            { overview(lang) }
+            <h2 id={EDITOR} tabindex="-1">{ lab.teach_course }</h2>
             <p>{ lab.teach_intro }</p>
             { words.notice() }
             { title_field(lang, &syllabus.course, &set_course) }
@@ -84,6 +77,27 @@ pub fn Teach(props: &Props) -> Html {
             { coming.or_else(|| Some((CLASS_SLOT.get()?.grading)(&syllabus, lang))) }
         </>
     }
+}
+
+/// The course that is edited. An address with a course, such as a path's, opens at the editor.
+#[hook]
+fn use_syllabus() -> UseStateHandle<Syllabus> {
+    let syllabus = use_state(of_address);
+    let set = syllabus.setter();
+    use_effect_with((), move |()| {
+        let arrive = move || {
+            let syllabus = of_address();
+            if !syllabus.is_empty() {
+                show_editor();
+            }
+            set.set(syllabus);
+        };
+        arrive();
+        let window = web_sys::window().expect("a page has a window");
+        let listener = EventListener::new(&window, "hashchange", move |_| arrive());
+        move || drop(listener)
+    });
+    syllabus
 }
 
 /// The course of the page's own address.

@@ -2,6 +2,7 @@
 
 pub(super) mod editor;
 mod lesson_editor;
+mod overview;
 mod student_id;
 
 use super::homework::assignments;

@@ -11,6 +11,7 @@ pub use worker::{Post, check};
 use crate::histories::{DRAWN_MAX, LinModel, Object, decoded};
 use crate::i18n::{Lang, fill};
 use crate::strings::{HistoryStrings, Strings};
+use crate::ui::browser::focus::come_to;
 use crate::ui::lab::background::{Background, Said, Task};
 use examples::{EXAMPLES, FORMATS};
 use js_sys::Uint8Array;
@@ -165,10 +166,11 @@ impl Component for HistoryPage {
         });
         html! {
             <div class="checker" ondragover={|event: DragEvent| event.prevent_default()} ondrop={dropped}>
-                <h1>{ Strings::of(lang).history_check }</h1>
-                <p>{ strings.intro }</p>
-                <p><strong>{ strings.private }</strong></p>
-                <p class="beside__row" data-role="examples">
+                <header class="beside__row">
+                    <h1>{ Strings::of(lang).history_check }</h1>
+                    <button type="button" class="btn" data-role="to-form" onclick={|_| come_to(".checker textarea")}>{ strings.to_form }</button>
+                </header>
+                <p class="beside__row beside__choices" data-role="examples">
                     { strings.examples }
                     { for EXAMPLES.iter().enumerate().map(|(index, (name, ..))| html! {
                         <button type="button" class="btn" onclick={link.callback(move |_| Msg::Example(index))}>
@@ -176,9 +178,14 @@ impl Component for HistoryPage {
                         </button>
                     }) }
                 </p>
-                { self.form(ctx) }
-                <div ref={&self.status} tabindex="-1" aria-live="polite" data-role="status">{ self.status(lang) }</div>
-                <div ref={&self.result}>{ self.result(ctx) }</div>
+                <div>
+                    <div ref={&self.status} tabindex="-1" aria-live="polite" data-role="status">{ self.status(lang) }</div>
+                    <div ref={&self.result}>{ self.result(ctx) }</div>
+                </div>
+                <div class="checker__input">
+                    <p>{ strings.intro }{ " " }<strong>{ strings.private }</strong></p>
+                    { self.form(ctx) }
+                </div>
             </div>
         }
     }

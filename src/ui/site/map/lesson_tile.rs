@@ -28,7 +28,7 @@ pub fn lesson_tile(about: &'static About, progress: &StoryProgress, lang: Lang) 
             title={prerequisites(about, lang)} onpointerenter={fetch_ahead(id)} onfocusin={fetch_ahead(id)}>
             { tile.link(lang) }
             if let Some(count) = solved {
-                <p class="tile__foot map__solved">
+                <p class="tile__foot tile__foot--good">
                     { icon(Sign::Holds) }{ fill(HomeStrings::of(lang).solved_count, &[&count.to_string()]) }
                 </p>
             }

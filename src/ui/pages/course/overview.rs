@@ -1,0 +1,56 @@
+//! The beginning of the page for teachers: what a teacher can do here, and the paths.
+
+use crate::i18n::{Lang, fill};
+use crate::lessons::{abouts, position};
+use crate::strings::{LabStrings, Strings};
+use crate::ui::browser::focus::come_to;
+use crate::ui::model::paths::{PATHS, Path};
+use crate::ui::model::route::Page;
+use crate::ui::site::offline::KeepOffline;
+use yew::prelude::*;
+
+/// The id of the course editor's heading.
+pub const EDITOR: &str = "teach-course";
+
+pub fn show_editor() {
+    let editor = web_sys::window().and_then(|window| window.document()?.get_element_by_id(EDITOR));
+    editor.inspect(|editor| editor.scroll_into_view());
+    come_to(&format!("#{EDITOR}"));
+}
+
+pub fn overview(lang: Lang) -> Html {
+    let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
+    let link =
+        |page: Page, name: &'static str| html! { <a class="btn" href={format!("#/{}", page.name())}>{ name }</a> };
+    let button = |go: fn(), name: &'static str| html! { <button type="button" class="btn" onclick={move |_| go()}>{ name }</button> };
+    let ways = [
+        (lab.teach_lecture, lab.teach_lecture_note, link(Page::Guide, strings.guides)),
+        (lab.teach_set, lab.teach_set_note, button(show_editor, lab.teach_course)),
+        (lab.teach_marks, lab.teach_marks_note, button(|| come_to("[data-role=earlier]"), lab.grade_title)),
+        (lab.teach_offline, lab.teach_offline_note, html! { <KeepOffline /> }),
+    ];
+    let way = |(title, note, way): (&str, &str, Html)| html! { <li><h2>{ title }</h2><p>{ note }</p>{ way }</li> };
+    html! {
+        <>
+            <ul class="beside__ways" data-role="ways">{ for ways.map(way) }</ul>
+            <h2>{ lab.teach_paths }</h2>
+            <ul class="beside__ways" data-role="paths">{ for PATHS.iter().map(|it| path(it, lang)) }</ul>
+            <p class="beside__row" data-role="as-student">
+                { lab.teach_as_student }{ link(Page::Course, strings.course) }{ link(Page::Tasks, strings.homework) }
+            </p>
+        </>
+    }
+}
+
+fn path(path: &Path, lang: Lang) -> Html {
+    let lab = LabStrings::of(lang);
+    let titles = path.lessons.iter().filter_map(|id| Some(abouts()[position(id)?].title.get(lang)));
+    let titles = Vec::from_iter(titles).join(lang.pick(" · ", "、"));
+    html! {
+        <li>
+            <h3>{ path.title.get(lang) }</h3>
+            <p>{ titles }<br />{ fill(lab.teach_path_minutes, &[&path.minutes().to_string()]) }</p>
+            <a class="btn" href={path.course_hash(lang)}>{ lab.teach_path_use }<span class="unseen">{ ": " }{ path.title.get(lang) }</span></a>
+        </li>
+    }
+}
