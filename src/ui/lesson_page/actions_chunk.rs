@@ -3,12 +3,10 @@
 //! A lesson opens with a run that plays by itself, which needs none of this. So the first load goes without, and the
 //! chunk is fetched while the page is being built. Every other way into a lesson waits for it.
 
-use super::free_play;
 use super::opening::{self, Opened};
 use super::replay_loader::RunPage;
 use super::update::fetch;
 use super::{LessonPage, Msg, Props};
-use crate::i18n::Lang;
 use crate::session::{Advance, Session, Status};
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Slot;
@@ -48,7 +46,7 @@ pub struct Actions {
     /// Lets the narration work; true when it has something new to show.
     pub(super) narrate: fn(&mut LessonPage) -> bool,
     /// The scene with a card, and with the delays that the reader caused.
-    pub(super) staging: fn(&dyn Session, Micros, Option<usize>, Lang) -> Staging,
+    pub(super) staging: fn(&LessonPage, &dyn Session, Micros) -> Staging,
     pub(super) conditions: fn(&LessonPage) -> ConditionsQuery,
     pub(super) play_panel: View,
     pub(super) tool_bar: View,
@@ -91,11 +89,7 @@ pub static ACTIONS: Actions = Actions {
         }
         is_done
     },
-    staging: |run, linger, card, lang| {
-        let mut staging = run.staging(linger, card.and_then(|card| run.card(card, lang)), lang);
-        free_play::mark_delays(run, &mut staging);
-        staging
-    },
+    staging: LessonPage::staging,
     conditions: |page| {
         let (run, lang) = (page.run.clone(), page.lang());
         let query = move |task| run.as_ref().map_or_else(Vec::new, |run| run.borrow().conditions(task, lang));

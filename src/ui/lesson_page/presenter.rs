@@ -52,7 +52,9 @@ impl LessonPage {
         if self.is_free() && self.modes.tab != STORY_TAB || is_interrupted {
             return self.play_caption();
         }
-        let (Words::Here(prose), Some(card)) = (self.reading.words, self.card()) else {
+        // Before its first card, a story has the lesson's introduction.
+        let card = self.card().or_else(|| (self.showing() == Showing::Latest).then(|| "hook".to_owned()));
+        let (Words::Here(prose), Some(card)) = (self.reading.words, card) else {
             return Html::default();
         };
         let (title, html) = prose.get(&card).unwrap_or_default();
@@ -60,9 +62,10 @@ impl LessonPage {
             Showing::Coming(_, told) => Some(told),
             _ => None,
         };
-        // The cards of a story are short. Other texts have no room here.
-        let is_short = card == "hook" || card.starts_with("story.") || html.starts_with("<ol>");
-        let html = if is_short { html } else { first_sentence(html) };
+        // An audience gets all of a story. The words of a stored run are long, and a frame has room for a card alone.
+        let is_of_story = self.panes.presenter && (card.starts_with("end.") || card.starts_with("without."));
+        let is_whole = is_of_story || card == "hook" || card.starts_with("story.") || html.starts_with("<ol>");
+        let html = if is_whole { html } else { first_sentence(html) };
         html! { <><strong>{ title }</strong>{ " " }{ sentences(html, told) }</> }
     }
 
@@ -107,7 +110,8 @@ impl LessonPage {
     fn asked(&self, question: &PredictionView, prose: Prose) -> Html {
         let (lang, strings, act) = (self.lang(), self.prefs.strings(), &self.links.act);
         let (title, html) = prose.get(&format!("predict.{}", question.id)).unwrap_or_default();
-        let (words, _) = halves(html);
+        let (words, rest) = halves(html);
+        let (explanation, _) = halves(rest);
         // B blanks the screen, so the options have numbers here.
         let options = ('1'..).zip(&question.options).enumerate();
         let options = options.map(|(index, (number, text))| {
@@ -130,11 +134,14 @@ impl LessonPage {
         html! {
             <section class="predict hall__question" tabindex="-1" aria-labelledby="predict-title">
                 <h2 id="predict-title">{ title }</h2>
-                { prose_text(words) }
+                if right.is_none() { { prose_text(words) } }
                 <ol class="predict__options">{ for options }</ol>
-                <p role="status">
-                    if let Some(right) = right { { fill(strings.actions().predict_answer, &[right.get(lang)]) } }
-                </p>
+                <div role="status">
+                    if let Some(right) = right {
+                        <p><strong>{ fill(strings.actions().predict_answer, &[right.get(lang)]) }</strong></p>
+                        { prose_text(explanation) }
+                    }
+                </div>
                 <button type="button" class="btn btn--primary predict__go" title="Page Down"
                     onclick={act.reform(move |_: MouseEvent| next.clone())}>{ name }</button>
             </section>

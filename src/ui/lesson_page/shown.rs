@@ -1,6 +1,7 @@
 //! The page's view data: plain data taken from the run and held in `Rc`, so that panels can detect changes cheaply.
 
 use super::actions_chunk::ACTIONS_SLOT;
+use super::free_play::mark_delays;
 use super::{LessonPage, Mode};
 use crate::scene::{Scene, Vital};
 use crate::session::{
@@ -10,9 +11,11 @@ use crate::session::{
 use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
+use crate::ui::model::focus::after_card;
 use crate::ui::stage::menus::{Facts, RoleRef};
 use crate::ui::stage::violation_card::Violation;
 use kit::board::Staging;
+use kit::session::Playable;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -148,6 +151,19 @@ impl LessonPage {
         }
     }
 
+    /// The scene with its card, and with the delays that the reader caused.
+    pub(super) fn staging(&self, run: &dyn Session, linger: Micros) -> Staging {
+        let lang = self.lang();
+        let is_at_summary = self.modes.shown.turned == Some(self.shown.story.len());
+        let is_between = self.modes.shown.mode == Mode::Story && (is_at_summary || self.shown.prediction.is_some());
+        let mut staging = match self.shown.staged {
+            None if is_between => after_card(run, linger, lang),
+            card => run.staging(linger, card.and_then(|card| run.card(card, lang)), lang),
+        };
+        mark_delays(run, &mut staging);
+        staging
+    }
+
     /// Refreshes the stage and the time from the run.
     pub(super) fn refresh_stage(&mut self) {
         let Some(run) = self.run.clone() else { return };
@@ -160,7 +176,7 @@ impl LessonPage {
         let steady = Micros(LINGER_MS * u64::from(self.playback.speed_milli));
         let linger = self.free.clock.linger(status.now).unwrap_or(steady);
         let mut staging = match ACTIONS_SLOT.get() {
-            Some(actions) => (actions.staging)(&**run, linger, self.shown.staged, self.prefs.lang()),
+            Some(actions) => (actions.staging)(self, &**run, linger),
             None => run.staging(linger, None, self.prefs.lang()),
         };
         if !self.is_free() && (self.story_state.contrast.is_some() || self.story_state.drive.is_some()) {

@@ -5,6 +5,8 @@ pub mod act;
 pub(crate) mod cards;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod design;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod focus;
 #[cfg(target_arch = "wasm32")]
 pub mod free_play_act;
 #[cfg(any(test, target_arch = "wasm32"))]

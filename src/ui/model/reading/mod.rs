@@ -6,9 +6,9 @@ mod tests;
 
 pub use figure::{Column, Figure};
 
+use super::focus::unpinned;
 use super::walk::{Stop, Walk};
 use crate::lessons::Opening;
-use crate::scene::Subject;
 use crate::session::{Params, PredictionView, Session};
 use crate::sim::{Input, Micros};
 use kit::board;
@@ -67,7 +67,7 @@ impl StoryReader {
         let acts = self.run.script().0.len();
         let has_acted = core::mem::replace(&mut self.acts, acts) != acts;
         let Stop::Card(place) = stop else {
-            let figure = has_acted.then(|| column.figure(&*self.run, unpinned(&*self.run)));
+            let figure = has_acted.then(|| column.figure(&*self.run, involved(&*self.run)));
             self.run.answer(0);
             return Some(Passage::Question(Rc::new(Question { view: self.run.prediction()?, figure })));
         };
@@ -88,18 +88,17 @@ impl StoryReader {
         let without = self.run.without().iter().find(|it| it.card == card)?;
         let both = without.both(&*self.run, self.lesson.open).ok()?;
         let outcomes = both.each_ref().map(|run| run.outcome(card, column.lang));
-        Some(Replay { figure: column.figure(&*both[1], unpinned(&*both[1])), outcomes })
+        Some(Replay { figure: column.figure(&*both[1], involved(&*both[1])), outcomes })
     }
 }
 
 /// A card that shows every node that was asked, or that has sent or been sent anything so far.
-fn unpinned(run: &dyn Session) -> board::Card {
+fn involved(run: &dyn Session) -> board::Card {
     let messages = run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows;
     let asked = run.script().0.into_iter().filter_map(|act| match act.input {
         Input::Request(node, _) => Some(node),
         _ => None,
     });
     let nodes = messages.iter().flat_map(|message| [message.from, message.to]).chain(asked);
-    // A pin that follows an empty one is not drawn.
-    board::Card { pins: vec![None, Some(Subject::Nodes(nodes.collect()))], ..board::Card::default() }
+    unpinned(nodes.collect())
 }

@@ -1,0 +1,52 @@
+//! What the stage emphasises at a moment that has no card of its own.
+
+use crate::i18n::Lang;
+use crate::scene::Subject;
+use crate::session::Session;
+use crate::sim::{Micros, NodeId};
+use kit::board::{Card, Staging};
+use kit::session::Playable;
+
+/// A card that concerns these nodes, and has no number on any: a pin that follows an empty one is not drawn.
+pub fn unpinned(nodes: Vec<NodeId>) -> Card {
+    Card { pins: vec![None, Some(Subject::Nodes(nodes))], ..Card::default() }
+}
+
+/// The stage of a question or a summary. It keeps the last card's nodes, and shows no loss from before that card.
+pub fn after_card(run: &dyn Session, linger: Micros, lang: Lang) -> Staging {
+    let story = run.story();
+    let last = story.iter().enumerate().rev().find_map(|(place, card)| Some((run.card(place, lang)?, card.reached?)));
+    let Some((card, (step, at))) = last else {
+        return run.staging(linger, None, lang);
+    };
+    let mut staging = run.staging(linger.min(run.status().now - at), None, lang);
+    // The other nodes stay dim only while nothing has happened to them. A message in flight would be dimmed too.
+    let is_quiet = staging.scene.messages.iter().all(|message| staging.periodic.contains(&message.id));
+    let is_reached = is_quiet && run.script().0.iter().all(|act| act.step < step);
+    staging.card = Some(Card { is_reached, ..unpinned(card.actors(&staging.scene)) });
+    staging
+}
+
+#[cfg(all(test, not(feature = "split")))]
+mod tests {
+    use super::*;
+    use crate::lessons::find;
+    use crate::ui::model::walk::{Stop, Walk};
+
+    #[test]
+    fn a_question_shows_no_pin_and_no_loss_from_before_its_card() {
+        let retry = find("retry").unwrap();
+        let (mut run, mut walk) = ((retry.open)(retry.first_params(), 1).unwrap(), Walk::default());
+        // The third question comes after two messages were lost, and a third reached the crashed service.
+        for _ in 0..3 {
+            while walk.next(&mut *run).unwrap() != Stop::Question {}
+        }
+        let lost = |staging: &Staging| staging.scene.messages.iter().filter(|it| it.lost.is_some()).count();
+        let long = Micros::from_s(60);
+        let staging = after_card(&*run, long, Lang::En);
+        assert_eq!((lost(&run.staging(long, None, Lang::En)), lost(&staging)), (3, 1));
+        let card = staging.card.unwrap();
+        assert_eq!(card.told(), 0);
+        assert!(!card.actors(&staging.scene).is_empty());
+    }
+}
