@@ -92,6 +92,7 @@ tables! {
     teach_open: "Open the course", "打开课程安排";
 
     // A course
+    course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";
     course_change: "Change this course (for teachers)", "修改课程安排（教师）";

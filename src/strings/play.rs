@@ -83,4 +83,9 @@ tables! {
 
     // Why?
     all_causes: "Every step on the way", "途中的每一步";
+
+    // A lecture
+    lecture_story: "Story {0} of {1}", "故事 {0} / {1}";
+    lecture_playground: "playground", "动手演示";
+    lecture_over: "That was the last story of this lecture.", "本堂课的故事到此全部讲完。";
 }

@@ -53,4 +53,32 @@ export default {
       assert.ok(await isWhole(lesson.page, '.hall__caption'), story);
     }
   },
+
+  async 'the link in a guide presents its lecture, which a clicker walks forwards and backwards'(visits) {
+    const lesson = await visits.visit({ ...HALL, path: '#/guide/retry' });
+    const { page } = lesson;
+    const counter = (words) => `[data-role=counter]:text-is("${words}")`;
+    await page.getByRole('link', { name: 'Present this lecture' }).click();
+    await page.locator('.presenter [data-role=counter]').waitFor();
+    await clickUntil(lesson, 'PageDown', counter('Story 1 of 3 · playground'));
+    await clickUntil(lesson, 'PageDown', counter('Story 2 of 3 · 1/6'));
+    await clickUntil(lesson, 'PageUp', counter('Story 1 of 3 · playground'));
+    await click(lesson, 'PageUp');
+    assert.equal(await page.innerText('.hall__caption > strong'), 'What you can defend now');
+    await clickUntil(lesson, 'PageUp', counter('Story 1 of 3 · 7/8'));
+    await page.reload();
+    await page.locator(`.presenter ${counter('Story 1 of 3 · 7/8')}`).waitFor();
+  },
+
+  async 'a course is presented from lesson to lesson, and says when it is over'(visits) {
+    const lesson = await visits.visit({ ...HALL, path: '#/course?s=locks:redlock;retry:jitter&l=locks;retry&v=1' });
+    const { page } = lesson;
+    await page.getByRole('link', { name: 'Present its stories' }).click();
+    await page.locator('[data-role=counter]', { hasText: 'Story 1 of 2' }).waitFor();
+    await lesson.reopen(page.url().replace(/.*#/, '#').replace('&lecture', '&card=last&lecture'));
+    await page.locator('.hall__lectern').waitFor();
+    await clickUntil(lesson, 'PageDown', '[data-role=counter]:has-text("Story 2 of 2")');
+    assert.match(page.url(), /lesson\/retry\?story=jitter&lecture=course&course=/);
+    await clickUntil(lesson, 'PageDown', '.notice:has-text("the last story of this lecture")');
+  },
 };

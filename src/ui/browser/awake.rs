@@ -1,6 +1,9 @@
 //! A screen that an audience looks at: all of it, and it does not go dark. Both are wishes, which a browser may lack or
 //! refuse; the page is as large without them.
 
+use super::deferred::next_task;
+use crate::ui::model::lecture::LECTURE;
+use crate::ui::model::route::asked;
 use gloo_events::EventListener;
 use js_sys::{Function, Promise, Reflect};
 use std::cell::RefCell;
@@ -39,13 +42,21 @@ pub fn Awake() -> Html {
                 if let Some(held) = held {
                     ask(&held, "release").await;
                 }
-                if let Some(document) = document {
+                // The next story of a lecture is another page, which has taken the screen over by now.
+                next_task().await;
+                if let Some(document) = document.filter(|_| !is_in_lecture()) {
                     ask(&document, "exitFullscreen").await;
                 }
             });
         }
     });
     Html::default()
+}
+
+fn is_in_lecture() -> bool {
+    let entry = super::resume::entry();
+    let is_coming = || asked(&super::site_url::asked(), LECTURE).is_some() && !super::resume::is_kept();
+    super::resume::was_presented(entry.as_deref()) || is_coming()
 }
 
 fn keep_lit(lock: &Lock) {

@@ -3,7 +3,6 @@
 use super::{LessonPage, Mode};
 use crate::ui::browser::{chunks, enrolment, site_url};
 use crate::ui::model::route::Route;
-use crate::ui::model::stories::running;
 use crate::ui::model::story_progress::{Bookmark, Standing, StoryId};
 use crate::ui::site::story_progress::keep_visit;
 
@@ -25,10 +24,7 @@ impl LessonPage {
     fn visit(&self) -> Option<Standing> {
         let (shown, cards) = (&self.modes.shown, &self.shown.story);
         let run = self.run.as_ref().filter(|_| shown.mode == Mode::Story && shown.own)?.borrow();
-        let lesson = chunks::opening(run.about().id)?;
-        let track = running(lesson, run.params());
-        let place = (lesson.tracks)().iter().position(|it| track.is_some_and(|track| core::ptr::eq(it, track)));
-        let place = place.or((lesson.tracks)().is_empty().then_some(0))?;
+        let story = StoryId::running(chunks::opening(run.about().id)?, run.params())?;
         let card = cards.iter().rposition(|card| card.reached.is_some())?;
         let is_finished = shown.turned == Some(cards.len());
         let bookmark = Bookmark { card: cards[card].id.to_owned(), number: card as u8 + 1, count: cards.len() as u8 };
@@ -36,7 +32,7 @@ impl LessonPage {
         (card > 0 || run.status().step > 0).then(|| Standing {
             is_finished,
             bookmark: (!is_finished).then_some(bookmark),
-            ..Standing::new(StoryId { lesson: lesson.about.id, place })
+            ..Standing::new(story)
         })
     }
 }

@@ -242,8 +242,9 @@ impl LessonPage {
 
     /// Goes back to the card before the one that is shown.
     pub(super) fn story_back(&mut self, ctx: &Context<Self>) {
-        if let Some(step) = self.step_before() {
-            self.go_to_card(ctx, step);
+        match self.step_before() {
+            Some(step) => self.go_to_card(ctx, step),
+            None => _ = self.previous_story(),
         }
     }
 

@@ -13,6 +13,7 @@ pub(super) mod hosted;
 mod hover;
 pub(super) mod inside;
 pub(super) mod keys;
+mod lecture;
 mod logs;
 mod news;
 mod opening;
@@ -376,7 +377,7 @@ impl LessonPage {
         }
         // A shared run that ends at a question opens with it.
         self.story_state.question_seen = !self.modes.shown.own;
-        if resume::was_presented(self.source.entry.as_deref()) {
+        if resume::was_presented(self.source.entry.as_deref()) && !self.panes.presenter {
             self.links.presenter.emit(());
         }
         self.refresh();

@@ -20,7 +20,7 @@ use crate::ui::model::modes::{Arrival, Event, Modes, READING_TAB};
 use crate::ui::model::route::{CARD, LessonRoute, READ, asked, asked_story, asks_playground};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::run::cell;
-use crate::ui::model::walk::walk_to;
+use crate::ui::model::walk::{place_of, walk_to};
 use crate::ui::stage::timeline::LanesQuery;
 use crate::ui::widgets::notices::Tone;
 use kit::session::Playable;
@@ -203,6 +203,9 @@ impl LessonPage {
         if is_new {
             self.report_unknown_card();
         }
+        if is_new && !route.embed {
+            self.join_lecture();
+        }
         let was_read = self.source.entry.as_deref().and_then(resume::read_at).is_some();
         if was_read || is_new && !route.embed && asked(&site_url::asked(), READ).is_some() {
             self.links.ask.emit(Ask::Tab(READING_TAB));
@@ -213,7 +216,7 @@ impl LessonPage {
     fn report_unknown_card(&mut self) -> Option<()> {
         let hash = site_url::asked();
         let card = asked(&hash, CARD)?;
-        let is_known = self.run.as_ref()?.borrow().story().iter().any(|it| it.id == card);
+        let is_known = place_of(&**self.run.as_ref()?.borrow(), card).is_some();
         (!is_known).then(|| self.notify(Tone::Info, fill(self.prefs.strings().actions().card_unknown, &[card])))
     }
 

@@ -87,7 +87,7 @@ impl LessonPage {
         self.refresh();
     }
 
-    /// A clicker's Next: each suggestion, the switch, the acts that are only offered, and for an audience the story.
+    /// A clicker's Next: each suggestion, the switch, the acts that are only offered, and for an audience the next story.
     pub(super) fn playground_onward(&mut self) -> Option<()> {
         let is_under_way = self.with_player(|player, _| player.is_under_way())?;
         let view = self.free.playground.as_ref()?;
@@ -99,7 +99,7 @@ impl LessonPage {
             _ if view.side == 0 => self.switch_side(1),
             _ => match offered {
                 Some(offered) => self.suggest(offered),
-                None => self.back_to_story(),
+                None => self.next_story().unwrap_or_else(|| self.back_to_story()),
             },
         }
         Some(())

@@ -52,7 +52,11 @@ impl LessonPage {
         if self.is_free() && self.modes.tab != STORY_TAB || is_interrupted {
             return self.play_caption();
         }
-        // Before its first card, a story has the lesson's introduction.
+        // Before its first card, the first story has the lesson's introduction, and a later one its title.
+        let later = self.modes.story().filter(|story| story.place > 0 && self.showing() == Showing::Latest);
+        if let Some(story) = later.filter(|_| self.card().is_none()) {
+            return html! { <strong>{ story.title(self.lang()) }</strong> };
+        }
         let card = self.card().or_else(|| (self.showing() == Showing::Latest).then(|| "hook".to_owned()));
         let (Words::Here(prose), Some(card)) = (self.reading.words, card) else {
             return Html::default();
@@ -86,6 +90,7 @@ impl LessonPage {
         };
         html! {
             <div class="hall__lectern" role="group" aria-label={strings.presenter}>
+                { self.lecture_counter() }
                 <button type="button" class="btn" aria-expanded={self.panes.story.to_string()}
                     onclick={self.links.act.reform(|_: MouseEvent| Act::Story)}>{ story }</button>
                 if self.modes.shown.mode != Mode::Story && self.free.playground.is_none() { { self.playground_button() } }

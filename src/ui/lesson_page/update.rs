@@ -64,8 +64,7 @@ impl LessonPage {
             Act::Step if self.step_playground().is_some() => {}
             // Only a run that plays does what the presses have planned.
             Act::NextInteresting if self.free.due_at.is_some() => self.play(),
-            // For an audience, the playground follows the story.
-            Act::Continue if self.panes.presenter && is_at_summary => self.open_playground(),
+            Act::Continue if self.panes.presenter && is_at_summary => self.after_summary(),
             _ => self.perform(ctx, act),
         }
     }

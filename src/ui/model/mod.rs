@@ -11,6 +11,8 @@ pub(crate) mod focus;
 pub mod free_play_act;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod key_name;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod lecture;
 #[cfg(any(target_arch = "wasm32", test))]
 pub mod loopback;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -1,6 +1,10 @@
 //! Which stories the reader has finished, and where they left the others. None of it earns marks.
 
-use crate::lessons::{abouts, position, stories};
+use super::stories::{is_offered_in, running};
+use crate::homework::course::Part;
+use crate::homework::query::value;
+use crate::lessons::{Opening, abouts, position, stories};
+use crate::session::Params;
 
 /// A story, by its lesson and its place in that lesson.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -18,6 +22,29 @@ impl StoryId {
     /// The stories of all lessons, in course order.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
         abouts().iter().flat_map(|about| Self::of(about.id))
+    }
+
+    /// The stories that the course with this query offers, in its order; without a course, all.
+    pub fn offered(course: Option<&str>) -> Vec<Self> {
+        let Some(query) = course else { return Self::all().collect() };
+        let lessons = value(query, "l").unwrap_or_default().split(';');
+        let lessons = lessons.filter_map(|part| Some(abouts()[position(part.split(':').next()?)?].id));
+        let is_offered = |story: &Self| {
+            Part::of(query, story.lesson).is_some_and(|it| is_offered_in(&it, story.lesson, story.name()))
+        };
+        lessons.flat_map(Self::of).filter(is_offered).collect()
+    }
+
+    /// The story of a run with these parameters.
+    pub fn running(lesson: &Opening, params: &Params) -> Option<Self> {
+        let (tracks, track) = ((lesson.tracks)(), running(lesson, params));
+        let place = tracks.iter().position(|it| track.is_some_and(|track| core::ptr::eq(it, track)));
+        Some(Self { lesson: lesson.about.id, place: place.or(tracks.is_empty().then_some(0))? })
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub fn title(self, lang: crate::i18n::Lang) -> &'static str {
+        position(self.lesson).map_or("", |lesson| crate::lessons::story_title(abouts()[lesson], self.place, lang))
     }
 
     /// Its name in addresses.
@@ -158,6 +185,17 @@ mod tests {
             ("retry,jitter,1,0", Some(&*Standing::new(StoryId { lesson: "heartbeat", place: 0 }).word())),
         ] {
             assert_eq!(onward(stored, StoryId::all()).as_deref(), expect, "{stored}");
+        }
+    }
+
+    #[cfg(not(feature = "split"))]
+    #[test]
+    fn a_run_is_of_the_story_whose_parameters_it_has() {
+        for (id, place) in [("raft", 1), ("retry", 0), ("design", 0)] {
+            let lesson = crate::lessons::find(id).unwrap().opening;
+            let settings = (lesson.tracks)().get(place).map_or(&[][..], |track| track.params);
+            let params = Params::defaults(lesson.params).with_each(lesson.params, settings).unwrap();
+            assert_eq!(StoryId::running(lesson, &params), Some(StoryId { lesson: id, place }));
         }
     }
 

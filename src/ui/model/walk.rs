@@ -8,6 +8,9 @@ const FRAME_US: u64 = 100_000;
 /// Two minutes of frames. No press of *Continue* takes a quarter of that.
 const FRAMES_MAX: usize = 1_200;
 
+/// What stands for the id of any story's last card.
+pub const LAST_CARD: &str = "last";
+
 /// Where the walk has stopped.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Stop {
@@ -50,9 +53,14 @@ impl Walk {
     }
 }
 
+/// The place of the card with this id in a run's story.
+pub fn place_of(run: &dyn Session, card: &str) -> Option<usize> {
+    run.story().iter().rposition(|it| it.id == card || card == LAST_CARD)
+}
+
 /// Plays a new run up to the card with this id. It stays at its start if its story has no such card.
 pub fn walk_to(run: &mut dyn Session, card: &str) {
-    if let Some(place) = run.story().iter().position(|it| it.id == card) {
+    if let Some(place) = place_of(run, card) {
         let mut walk = Walk::default();
         while walk.next(run).is_some_and(|stop| stop != Stop::Card(place)) {}
     }

@@ -1,13 +1,11 @@
 //! The stories that were read in this browser: keeping them, and the way back into the latest.
 
 use super::map::LAST_COURSE;
-use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
-use crate::lessons::{abouts, position, story_title};
+use crate::lessons::{abouts, position};
 use crate::strings::ProgressStrings;
 use crate::ui::browser::storage;
 use crate::ui::model::route::LessonRoute;
-use crate::ui::model::stories::is_offered_in;
 use crate::ui::model::story_progress::{Standing, StoryId, StoryProgress};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
@@ -40,15 +38,6 @@ pub fn address(standing: &Standing, course: Option<&str>) -> String {
     }
 }
 
-/// The stories that a course offers, or all without one.
-fn offered(course: Option<&str>) -> Vec<StoryId> {
-    let is_offered = |story: &StoryId| {
-        let part = |query| Part::of(query, story.lesson);
-        course.is_none_or(|query| part(query).is_some_and(|it| is_offered_in(&it, story.lesson, story.name())))
-    };
-    StoryId::all().filter(is_offered).collect()
-}
-
 /// The properties of [`Resume`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -70,14 +59,14 @@ pub struct Props {
 pub fn Resume(props: &Props) -> Html {
     let (progress, strings) = (&props.progress, ProgressStrings::of(props.lang));
     let cleared = use_state(|| None::<String>);
-    let among = offered(props.course.as_deref());
+    let among = StoryId::offered(props.course.as_deref());
     // Tasks count only in their course, so a story that was left in one goes on there.
     let last_course = || {
         let latest = progress.latest().filter(|it| it.is_in_course)?;
-        storage::get(LAST_COURSE).filter(|query| offered(Some(query)).contains(&latest.story))
+        storage::get(LAST_COURSE).filter(|query| StoryId::offered(Some(query)).contains(&latest.story))
     };
     let in_course = props.course.as_deref().map(str::to_owned).or_else(last_course);
-    let in_course = in_course.and_then(|query| Some((progress.onward(&offered(Some(&query)))?, Some(query))));
+    let in_course = in_course.and_then(|query| Some((progress.onward(&StoryId::offered(Some(&query)))?, Some(query))));
     let onward = in_course.or_else(|| Some((progress.onward(&among).filter(|_| props.course.is_none())?, None)));
     let counts = [progress.finished(among.iter().copied()), among.len()].map(|count| count.to_string());
     let is_begun = among.iter().any(|story| progress.of(*story) != Standing::new(*story));
@@ -121,8 +110,7 @@ fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {
 
 /// "Repairing a log, card 4 of 9".
 fn place(standing: &Standing, lang: Lang) -> Html {
-    let (story, strings) = (standing.story, ProgressStrings::of(lang));
-    let title = position(story.lesson).map_or("", |lesson| story_title(abouts()[lesson], story.place, lang));
+    let (title, strings) = (standing.story.title(lang), ProgressStrings::of(lang));
     let words = match &standing.bookmark {
         Some(it) => fill(strings.at_card, &[title, &it.number.to_string(), &it.count.to_string()]),
         None => fill(strings.next_story, &[title]),

@@ -5,7 +5,6 @@ use super::contents::Entry;
 use super::question::Prediction;
 use super::{Source, place};
 use crate::i18n::{Lang, fill};
-use crate::lessons::{abouts, position, story_title};
 use crate::scene::Glyph;
 use crate::strings::ReadingStrings;
 use crate::ui::browser::deferred::{Slice, next_task};
@@ -77,7 +76,7 @@ impl Story {
     /// Its entry in the contents, and its section. It has this number among so many.
     pub(super) fn part(&self, source: &Source, (number, count): (usize, usize), lang: Lang) -> (Entry, Html) {
         let (name, prose) = (self.id.name(), source.prose);
-        let title = position(source.lesson).map_or("", |lesson| story_title(abouts()[lesson], self.id.place, lang));
+        let title = self.id.title(lang);
         let mut entry = Entry::new(format!("story.{name}"), title.into());
         let mut last = "";
         let passages = self.passages.iter().map(|passage| match passage {

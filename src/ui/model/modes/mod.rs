@@ -124,6 +124,18 @@ impl Modes {
         core::mem::take(&mut self.effects)
     }
 
+    /// The story that is shown, or that the shown playground belongs to.
+    #[cfg(target_arch = "wasm32")]
+    pub fn story(&self) -> Option<super::story_progress::StoryId> {
+        super::story_progress::StoryId::running(self.lesson?, &self.settings.as_ref().filter(|_| self.shown.own)?.0)
+    }
+
+    /// Whether the shown run's story has a playground of its own.
+    #[cfg(target_arch = "wasm32")]
+    pub fn has_playground(&self) -> bool {
+        self.lesson.zip(self.shown.session()).is_some_and(|(lesson, run)| has_playground(lesson, &**run))
+    }
+
     fn note_settings(&mut self) {
         let run = self.shown.session().filter(|_| self.contrasted.is_none());
         if let Some(run) = run.filter(|run| run.seed() != PLAYGROUND_SEED) {

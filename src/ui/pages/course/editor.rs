@@ -281,6 +281,7 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
                 <div class="beside__row">
                     <CopyButton label={lab.teach_copy} text={address} {lang} />
                     <a class="btn" href={hash}>{ lab.teach_open }</a>
+                    { super::present_link(syllabus, "btn", lang) }
                     { CLASS_SLOT.get().map(|class| (class.package)(syllabus, lang)) }
                 </div>
             }

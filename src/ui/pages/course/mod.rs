@@ -17,6 +17,7 @@ use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::browser::{enrolment, site_url};
+use crate::ui::model::lecture::{COURSE, Lecture};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::model::stories::is_offered;
 use crate::ui::site::hand_in::{HandIn, Run};
@@ -145,11 +146,18 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
                     { page_link(strings, Page::Tasks, &format!("?{query}")) }
                     if site_url::packed_course().is_none() {
                         <a class="btn btn--quiet" href={format!("#/teach?{query}")}>{ lab.course_change }</a>
+                        { present_link(syllabus, "btn btn--quiet", lang) }
                     }
                 </p>
             }
         </>
     }
+}
+
+/// The way to present a course's stories, if it has any.
+fn present_link(syllabus: &Syllabus, class: &'static str, lang: Lang) -> Option<Html> {
+    let address = Lecture::named(COURSE, "", Some(&syllabus.query())).address(0, false)?;
+    Some(html! { <a {class} href={address}>{ LabStrings::of(lang).course_present }</a> })
 }
 
 /// The ways into a lesson, one for each of its stories that the course has, and the minutes of those.

@@ -1,0 +1,85 @@
+//! Presenter mode goes from story to story, and counts them. Part of the chunk `actions`.
+
+use super::{LessonPage, Mode};
+use crate::i18n::fill;
+use crate::strings::PlayStrings;
+use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::{enrolment, site_url};
+use crate::ui::model::lecture::{LECTURE, Lecture};
+use crate::ui::model::route::{CARD, asked};
+use crate::ui::model::walk::LAST_CARD;
+use crate::ui::widgets::notices::Tone;
+use yew::prelude::*;
+
+impl LessonPage {
+    /// The lecture that is presented, and the place in it of the story that is shown.
+    fn lecture(&self) -> Option<(Lecture, usize)> {
+        let (story, hash) = (self.modes.story().filter(|_| self.panes.presenter)?, site_url::asked());
+        let lecture =
+            Lecture::named(asked(&hash, LECTURE).unwrap_or("1"), story.lesson, enrolment::course().as_deref());
+        let place = lecture.stories.iter().position(|it| *it == story)?;
+        Some((lecture, place))
+    }
+
+    /// Presents a page that was just opened, if its address is a lecture's. Coming back from the next story, that shows the
+    /// last thing before it.
+    pub(super) fn join_lecture(&mut self) {
+        let hash = site_url::asked();
+        if asked(&hash, LECTURE).is_none() {
+            return;
+        }
+        self.present(true);
+        if asked(&hash, CARD) == Some(LAST_CARD) {
+            self.modes.shown.turned = self.run.as_ref().map(|run| run.borrow().story().len());
+            if self.modes.has_playground() {
+                self.open_playground();
+            }
+        }
+        if let Some(next) = self.lecture().and_then(|(lecture, place)| lecture.stories.get(place + 1).copied()) {
+            Chunk::Lesson(next.lesson).ahead();
+        }
+    }
+
+    /// What follows a story's summary: its playground, or else the next story.
+    pub(super) fn after_summary(&mut self) {
+        if self.modes.has_playground() || self.next_story().is_none() {
+            self.open_playground();
+        }
+    }
+
+    /// Goes on to the next story, or says that there is none. `None` outside a lecture.
+    pub(super) fn next_story(&mut self) -> Option<()> {
+        let (lecture, place) = self.lecture()?;
+        match lecture.address(place + 1, false) {
+            Some(address) => go_to(&address),
+            None => self.notify(Tone::Info, PlayStrings::of(self.lang()).lecture_over.to_owned()),
+        }
+        Some(())
+    }
+
+    /// Goes back to the end of the story before, if the lecture has one.
+    pub(super) fn previous_story(&self) -> Option<()> {
+        let (lecture, place) = self.lecture().filter(|_| self.modes.shown.mode == Mode::Story)?;
+        lecture.address(place.checked_sub(1)?, true).as_deref().map(go_to)
+    }
+
+    /// "Story 2 of 6 · 3/9".
+    pub(super) fn lecture_counter(&self) -> Option<Html> {
+        let ((lecture, place), strings) = (self.lecture()?, PlayStrings::of(self.lang()));
+        let cards = &self.shown.story;
+        let within = match cards.iter().rposition(|card| card.reached.is_some()) {
+            _ if self.modes.shown.player.is_some() => Some(strings.lecture_playground.to_owned()),
+            _ if self.modes.shown.mode != Mode::Story => None,
+            card => card.map(|card| format!("{}/{}", card + 1, cards.len())),
+        };
+        let story = fill(strings.lecture_story, &[&(place + 1).to_string(), &lecture.stories.len().to_string()]);
+        Some(
+            html! { <span class="hall__counter" data-role="counter">{ story }{ within.map(|it| format!(" · {it}")) }</span> },
+        )
+    }
+}
+
+fn go_to(address: &str) {
+    // Any text can be the part of an address after its `#`.
+    let _ = web_sys::window().map(|window| window.location().set_hash(address));
+}
