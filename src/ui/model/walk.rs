@@ -5,8 +5,8 @@ use crate::session::{Drive, Driven, Session};
 /// A frame of the walk, in microseconds of real time. A message is on the stage for eight of them, so the story's acts
 /// still catch it.
 const FRAME_US: u64 = 100_000;
-/// Two minutes of frames. No press of *Continue* takes a quarter of that.
-const FRAMES_MAX: usize = 1_200;
+/// Two minutes' worth. No press of *Continue* takes a quarter of that.
+const FRAMES_MAX: usize = 2_400;
 
 /// What stands for the id of any story's last card.
 pub const LAST_CARD: &str = "last";
@@ -27,6 +27,8 @@ pub struct Walk {
     /// How many cards are behind.
     cards: usize,
     is_at_question: bool,
+    /// Whether the last frame was one for the story's act.
+    has_acted: bool,
 }
 
 impl Walk {
@@ -44,12 +46,26 @@ impl Walk {
                 self.is_at_question = true;
                 return Some(Stop::Question);
             }
-            let drive = self.drive.take().or_else(|| Drive::begin(run))?;
-            if matches!(self.drive.insert(drive).frame(run, FRAME_US), Driven::Stuck | Driven::Limit) {
+            if matches!(self.frame(run)?, Driven::Stuck | Driven::Limit) {
                 return None;
             }
         }
         None
+    }
+
+    /// Frames take turns. In one no time passes, and the story acts; in the other the run goes on. The first has questions off,
+    /// or the drive would look far ahead for one after each act, which would take most of the walk's time.
+    fn frame(&mut self, run: &mut dyn Session) -> Option<Driven> {
+        self.has_acted = !self.has_acted || self.drive.is_none();
+        run.set_questions(!self.has_acted);
+        let (drive, next) = (self.drive.take().or_else(|| Drive::begin(run)), run.status().step + 1);
+        let driven = drive.map(|drive| self.drive.insert(drive).frame(run, if self.has_acted { 0 } else { FRAME_US }));
+        run.set_questions(true);
+        // What followed the act in the same instant may have passed a question by.
+        if self.has_acted && run.status().step > next {
+            run.seek(next);
+        }
+        driven
     }
 }
 

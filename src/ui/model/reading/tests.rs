@@ -9,9 +9,9 @@ fn column(width: f64, lang: Lang) -> Column<'static> {
     Column { width, lang, name_of: &|_: &Glyph| None }
 }
 
-/// A lesson's first story as the page plays it, at sixty frames a second.
-fn played(lesson: &'static Entry) -> Box<dyn Session> {
-    let mut run = StoryReader::new(lesson.opening, 0, 1).unwrap().run;
+/// A story as the page plays it, at sixty frames a second.
+fn played(lesson: &'static Entry, place: usize) -> Box<dyn Session> {
+    let mut run = StoryReader::new(lesson.opening, place, 1).unwrap().run;
     while press(&mut *run).is_some() {}
     run
 }
@@ -51,9 +51,7 @@ fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
                 }
             }
             assert!(reader.is_at_end(), "{id}, story {place}");
-            if place == 0 {
-                assert_eq!(questions(&*reader.run), questions(&*played(lesson)), "{id}");
-            }
+            assert_eq!(questions(&*reader.run), questions(&*played(lesson, place)), "{id}, story {place}");
         }
         let is_of_story = |name: &&str| name.starts_with("story.") || name.starts_with("without.");
         let written = prose(id, Lang::En).iter().map(|section| section.0).filter(is_of_story);
