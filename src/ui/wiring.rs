@@ -1,9 +1,10 @@
 //! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
 //! that no layer imports a later one.
 
-use super::browser::chunks::{CLASS_CHUNK, Chunk, DESIGNER_CHUNK, WORKSHOP_CHUNK};
+use super::browser::chunks::{CLASS_CHUNK, Chunk, DESIGNER_CHUNK, READING_CHUNK, WORKSHOP_CHUNK};
 use super::browser::sheet::wear;
 use super::column;
+use super::column::reading::{DrawReading, READING, READING_SLOT};
 use super::column::story;
 use super::lab::{self, LabParts, PARTS, worker};
 use super::lesson_page::actions_chunk::{self, ACTIONS, Actions};
@@ -74,9 +75,15 @@ kit::chunk! {
     fn fetch_designer() -> &'static DesignerParts { &DESIGNER }
 }
 
+kit::chunk! {
+    reading;
+    /// The tab *Reading*.
+    fn fetch_reading() -> &'static DrawReading { &READING }
+}
+
 /// The chunks that [`load`] knows.
 #[cfg(not(feature = "split"))]
-pub const CHUNKS: [Chunk; 9] = [
+pub const CHUNKS: [Chunk; 10] = [
     Chunk::Lab,
     Chunk::Pages,
     Chunk::Actions,
@@ -86,6 +93,7 @@ pub const CHUNKS: [Chunk; 9] = [
     CLASS_CHUNK,
     WORKSHOP_CHUNK,
     DESIGNER_CHUNK,
+    READING_CHUNK,
 ];
 
 /// Fetches a chunk, applies its styles and fills its slots.
@@ -95,11 +103,12 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
         Chunk::Pages => wear(fill_pages(fetch_pages().await?).style),
         Chunk::Tools => wear(fill_tools(fetch_tools().await?).style),
         Chunk::Panels => wear(fill_panels(fetch_panels().await?).style),
-        Chunk::Actions => fill_actions(fetch_actions().await?),
+        Chunk::Actions => wear(fill_actions(fetch_actions().await?).style),
         Chunk::Home => home::HOME_SLOT.fill(fetch_home().await?),
         CLASS_CHUNK => fill_class(fetch_class().await?),
         WORKSHOP_CHUNK => fill_workshop(fetch_workshop().await?),
         DESIGNER_CHUNK => fill_designer(fetch_designer().await?),
+        READING_CHUNK => READING_SLOT.fill(fetch_reading().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
     }
     Ok(())
@@ -119,6 +128,7 @@ pub fn fill_all() {
         fill_class(&CLASS);
         fill_workshop(&WORKSHOP);
         fill_designer(&DESIGNER);
+        READING_SLOT.fill(&READING);
     });
 }
 
@@ -145,12 +155,13 @@ fn fill_panels(parts: &'static Inside) -> &'static Panels {
     parts.panels
 }
 
-fn fill_actions(parts: &'static Actions) {
+fn fill_actions(parts: &'static Actions) -> &'static Actions {
     actions_chunk::ACTIONS_SLOT.fill(parts);
     story::CARDS_SLOT.fill(parts.cards);
     column::PROGRESS_SLOT.fill(parts.progress);
     timeline::EXTRAS_SLOT.fill(parts.timeline);
     gestures::GESTURES_SLOT.fill(parts.gestures);
+    parts
 }
 
 fn fill_class(parts: &'static ClassParts) {

@@ -44,7 +44,7 @@ impl Budget {
             Self::Link => 539 * 1024,
             Self::Frame => 688 * 1024,
             Self::Task => 709 * 1024,
-            Self::Whole => 889 * 1024,
+            Self::Whole => 938 * 1024,
             Self::Further => 97 * 1024,
             Self::Lab => 248 * 1024,
             Self::Workshop => 743 * 1000,

@@ -31,6 +31,8 @@ pub const WORKSHOP: &str = "workshop";
 /// The chunk of the page *Design a system*, and the lesson that it builds on.
 pub const DESIGNER: &str = "designer";
 const DESIGN: &str = "design";
+/// The chunk of the tab *Reading*.
+const READING: &str = "reading";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
 pub const ACTIONS: &str = "actions";
 /// The chunk of menus, dialogs, presenter mode and frames.
@@ -40,7 +42,7 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 9] = [HOME, ACTIONS, PANELS, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
+const NO_LESSONS: [&str; 10] = [HOME, ACTIONS, PANELS, READING, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -97,7 +99,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
             others.remove(CLASS);
         }
         // These take a copy rather than move a piece to a chunk that other pages load.
-        let mut copiers = vec![WORKSHOP, DESIGNER];
+        let mut copiers = vec![WORKSHOP, DESIGNER, READING];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
         // It takes a copy of what it shares.
         if others.remove(ACTIONS) {
@@ -186,6 +188,7 @@ fn wanted(chunk: &str) -> Vec<&str> {
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
         PANELS | TOOLS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
+        READING => [wanted(PANELS), vec![PANELS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
         COURSES => vec![SHARED, BASE, LINKS, PARTS, FACES, ANALYSIS],
         CLASS => [wanted(WORKSHOP), vec![WORKSHOP]].concat(),
@@ -211,7 +214,7 @@ pub fn is_reserved(name: &str) -> bool {
 
 /// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
 pub fn is_listed_by_links(chunk: &str) -> bool {
-    is_of_lab(chunk) || [WORKSHOP, DESIGNER].contains(&chunk)
+    is_of_lab(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.
@@ -316,6 +319,14 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["paxos", "raft", "retry"], SHARED);
         assert_eq!(homes(&["lab", WORKSHOP], true), ANALYSIS);
         assert!(!is_for_all(WORKSHOP));
+    }
+
+    #[test]
+    fn no_task_waits_for_reading() {
+        assert_eq!(homes(&[READING], false), READING);
+        assert_eq!(homes(&[READING, "home"], false), "home reading");
+        assert_eq!(homes(&[READING, PANELS], false), PANELS);
+        assert!(wanted(READING).contains(&PANELS) && !wanted(PANELS).contains(&READING));
     }
 
     #[test]

@@ -8,19 +8,31 @@ use std::cell::Cell;
 use web_sys::{CssStyleSheet, window};
 use yew::prelude::*;
 
-/// The styles of menus, dialogs and tabs. A page that is not split links to them like the others.
-pub static DEFERRED_STYLE: &str =
-    concat!(include_str!("../../../static/inspector.css"), include_str!("../../../static/menus.css"));
+/// The styles of what follows the reader's first action. A page that is not split links to them like the others.
+pub(in crate::ui) static CARD_STYLE: &str = include_str!("../../../static/cards.css");
+
+/// The same, and those of menus, dialogs and tabs.
+pub static DEFERRED_STYLE: &str = concat!(
+    include_str!("../../../static/cards.css"),
+    include_str!("../../../static/inspector.css"),
+    include_str!("../../../static/menus.css")
+);
 
 thread_local! {
-    static IS_ADOPTED: Cell<bool> = const { Cell::new(false) };
+    /// The sheet of the deferred styles, and the length of its text.
+    static WORN: Cell<Option<(CssStyleSheet, usize)>> = const { Cell::new(None) };
 }
 
-/// Adds [`DEFERRED_STYLE`] to the document, once. Every [`Sheet`] overrides it.
+/// Adds [`DEFERRED_STYLE`] or its beginning to the document, unless that has as much already. Every [`Sheet`] overrides it.
 pub fn wear(css: &str) {
-    if !IS_ADOPTED.replace(true) {
-        adopt(css, Array::unshift);
-    }
+    let worn = WORN.take().or_else(|| Some((adopt("", Array::unshift)?, 0)));
+    WORN.set(worn.map(|(sheet, length)| {
+        if css.len() > length {
+            // Only a sheet that the page did not construct refuses.
+            let _ = sheet.replace_sync(css);
+        }
+        (sheet, length.max(css.len()))
+    }));
 }
 
 /// The live list of the document's adopted sheets; `None` in a worker.

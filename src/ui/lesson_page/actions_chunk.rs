@@ -11,6 +11,7 @@ use crate::session::{Advance, Session, Status};
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::chunks::{self, Chunk, Coming, over};
+use crate::ui::browser::sheet::CARD_STYLE;
 use crate::ui::column::conditions::ConditionsQuery;
 use crate::ui::column::story::{self, Cards};
 use crate::ui::column::{self, Progress};
@@ -27,6 +28,7 @@ type View = fn(&LessonPage, &Context<LessonPage>) -> Html;
 
 /// The exports of the chunk.
 pub struct Actions {
+    pub style: &'static str,
     pub cards: &'static Cards,
     pub progress: &'static Progress,
     pub timeline: &'static Extras,
@@ -70,6 +72,7 @@ pub struct Actions {
 pub(in crate::ui) static ACTIONS_SLOT: Slot<Actions> = Slot::new();
 
 pub static ACTIONS: Actions = Actions {
+    style: CARD_STYLE,
     cards: &story::CARDS,
     progress: &column::PROGRESS,
     timeline: &timeline::EXTRAS,

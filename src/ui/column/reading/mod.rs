@@ -1,4 +1,4 @@
-//! The tab *Reading*: the lesson as one illustrated page. Part of the chunk `panels`.
+//! The tab *Reading*: the lesson as one illustrated page. It is a chunk of its own, so that no task waits for it.
 
 mod card;
 mod contents;
@@ -13,13 +13,28 @@ mod stories;
 use super::question::question;
 use crate::homework::course::Part;
 use crate::strings::Strings;
+use crate::ui::browser::chunks::{READING_CHUNK, Slot, use_chunks};
 use crate::ui::browser::prose::Prose;
 use crate::ui::model::route::LessonRoute;
 use yew::prelude::*;
 
+pub(in crate::ui) type DrawReading = fn(Source) -> Html;
+
+/// Filled by the chunk `reading`.
+pub(in crate::ui) static READING_SLOT: Slot<DrawReading> = Slot::new();
+
+pub(in crate::ui) static READING: DrawReading = |source| html! { <page::Reading {source} /> };
+
 /// The page: every card of every story beside its figure, and then explanations, mistakes and sources.
 pub fn more_panel(_: &Strings, lesson: &'static str, prose: Prose, course: Option<&Part>) -> Html {
-    html! { <page::Reading source={Source { lesson, prose, course: course.cloned() }} /> }
+    html! { <Loader source={Source { lesson, prose, course: course.cloned() }} /> }
+}
+
+/// The page, once its chunk has loaded.
+#[component]
+fn Loader(props: &page::Props) -> Html {
+    let page = || Some(READING_SLOT.get()?(props.source.clone()));
+    use_chunks(&[READING_CHUNK]).or_else(page).unwrap_or_default()
 }
 
 /// A question for each common mistake, with its answer.
@@ -37,7 +52,7 @@ pub fn quizzes(strings: &Strings, prose: Prose, open: bool) -> Html {
 
 /// What the page is made from.
 #[derive(Clone, PartialEq)]
-struct Source {
+pub(in crate::ui) struct Source {
     lesson: &'static str,
     prose: Prose,
     course: Option<Part>,
