@@ -40,11 +40,13 @@ async function stops(page) {
       globalThis.firstStop ??= here;
       const focused = look(here);
       const area = here.getBoundingClientRect();
+      // The box of a level line has no height, however thick it is drawn.
+      const stroke = Math.max(0, ...[...here.querySelectorAll(':scope > .link__wire')].map((line) => parseFloat(getComputedStyle(line).strokeWidth)));
       here.blur();
       const seen = look(here).join(';') !== focused.join(';');
       here.focus({ preventScroll: true });
       const name = here.getAttribute('aria-label') || here.textContent.trim() || here.outerHTML;
-      return { isFirst, seen, name: name.slice(0, 80), small: area.width < 1 || area.height < 1 };
+      return { isFirst, seen, name: name.slice(0, 80), small: Math.min(area.width, area.height) + stroke < 1 };
     });
     if (!it || it.isFirst) return found;
     found.push(it);
@@ -64,7 +66,7 @@ export default {
   async 'the whole flow'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, path: '' });
     const { keyboard } = lesson.page;
-    await tabTo(lesson, ({ tag, name }) => tag === 'a' && name === 'Try it on Raft');
+    await tabTo(lesson, (it) => it.class === 'tile__link' && it.name.includes('Raft'));
     await keyboard.press('Enter');
     await lesson.page.waitForSelector('[data-role=run]');
 
@@ -271,7 +273,7 @@ export default {
     const { page } = await visits.visit({ path: '' });
     await addStyle(page, '.btn--primary:focus-visible { outline: none !important; }');
     const unseen = (await stops(page)).filter((stop) => !stop.seen);
-    assert.deepEqual(unseen.map(({ name }) => name), ['Lose the reply']);
+    assert.deepEqual(unseen.map(({ name }) => name), ['Start lesson 1', 'Build a shop']);
   },
 
   async 'a key works with Caps Lock, and on a Cyrillic or a Dvorak keyboard'(visits) {

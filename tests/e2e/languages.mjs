@@ -8,15 +8,15 @@ import { tagged } from './tags.mjs';
  * What stays as it is in every language: names, identifiers of the algorithm, keys, units.
  * A letter alone, such as a group's, is no word.
  */
-const SAME = /^(?:Netsplit|Raft|Paxos|HDFS|DNS|Enter|Esc|Ctrl|ms|ppm|etcd|put|get|cas|nextIndex|matchIndex)$/;
+const SAME = /^(?:Netsplit|Raft|Paxos|HDFS|DNS|Enter|Esc|Ctrl|ms|ppm|etcd|put|get|cas|nextIndex|matchIndex|www)$/;
 
 /**
  * The visible texts and the names that screen readers say, in whose words no Chinese is found.
- * Code, keys and what is marked as another language are left out.
+ * Code, keys, citations and what is marked as another language are left out.
  */
 function english(page) {
   return page.evaluate((same) => {
-    const apart = 'code, kbd, pre, script, style, textarea, body [lang=en], .node__name, .message__letters, cite, q, a[href^=http]';
+    const apart = 'code, kbd, pre, script, style, textarea, body [lang=en], .node__name, .message__letters, cite, q, a[href^=http], #read-sources li';
     const foreign = (text) => {
       const words = text.match(/[A-Za-z]{2,}/g) ?? [];
       return !/[\u4e00-\u9fff]/.test(text) && words.some((word) => !new RegExp(same).test(word));
@@ -80,7 +80,8 @@ export default {
     for (const section of ['tasks', 'variants', 'setup', 'more', 'story']) {
       await lesson.show(section);
       await page.locator(`.story-column[data-tab=${section}]`).waitFor();
-      assert.deepEqual(await english(page), [], section);
+      // Reading gives the English names of two mechanisms, inside Chinese sentences.
+      assert.deepEqual(await english(page), section === 'more' ? ['read index', 'Read index', 'CheckQuorum'] : [], section);
     }
     for (const role of ['picker', 'menu', 'break']) {
       await lesson.unfold(role);

@@ -53,6 +53,8 @@ export default {
     assert.ok(await page.locator('[data-role=save-gradebook]').isDisabled());
     await page.locator('[data-role=maximum]').fill('100');
     assert.equal(String(await saved(page, 'save-gradebook')), filled('scorm-interactions.txt', 'gradebook.csv', '--column', '12', '--max', '100'));
+    // axe counts a button that is scrolled half under the bar as too small.
+    await page.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await findings(page), []);
   },
 

@@ -42,13 +42,14 @@ export default {
     // The browser prints as soon as this event is over.
     const undrawn = () => (dispatchEvent(new Event('beforeprint')), document.querySelectorAll('.reader .stage:empty').length);
     assert.equal(await page.evaluate(undrawn), 0);
+    const letters = await smallestLetters(page);
+    assert.ok(letters >= 13.95, `letters of ${letters} px`);
     await page.emulateMedia({ media: 'print' });
     assert.equal(await page.locator('.reader .answer:not([open]), .reader__play:visible').count(), 0);
     assert.equal(await page.locator('.reader__layer:visible').count(), await page.locator('.reader__layer').count());
     await page.emulateMedia({ media: 'screen' });
     await page.locator('.reader .answer[open]').first().waitFor({ state: 'detached' });
     await page.waitForFunction((before) => document.documentElement.scrollHeight === before, before);
-    assert.ok((await smallestLetters(page)) >= 13.95);
   },
 
   async 'a card has an address, plays from there, and Back and a reload return to the place'(visits) {

@@ -81,6 +81,8 @@ export default {
     await page.locator('[data-role=marks]').getByRole('button', { name: 'Total' }).click();
     assert.deepEqual(await names.allTextContents(), ['张三', 'Bo Sample', 'Cy Sample']);
     assert.equal(await page.locator('.marks__point a').getAttribute('href'), lines.split(',').at(-1));
+    // axe counts a button that is scrolled half under the bar as too small.
+    await page.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await findings(page), []);
   },
 
