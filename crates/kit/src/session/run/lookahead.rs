@@ -26,9 +26,11 @@ impl AnyRun {
             return false;
         }
         let (mut state, mut left) = (self.state.clone(), self.steps_with_act_max());
+        let mut was_offered = false;
         for _ in 0..steps_max {
             let goes_on = state.work() <= self.state.work() + WORK_STRIDE && state.step(&self.branch().script);
-            left -= u32::from(state.world.story_act(here.story.len()).is_some());
+            was_offered = was_offered || state.world.story_act(here.story.len()).is_some();
+            left -= u32::from(was_offered);
             if !goes_on || left == 0 || state.at.story.len() > here.story.len() {
                 break;
             }
