@@ -9,6 +9,7 @@ import { APP, PATIENCE_MS, PHONE } from './browser.mjs';
 import { tryNoLines } from './build.mjs';
 import { printed } from './cli.mjs';
 import { LESSONS, forEachLesson } from './lessons.mjs';
+import { tagged } from './tags.mjs';
 import { walkStories } from './walk.mjs';
 
 /** Steps until the run stands at that step, or has nothing left to do. The visit needs `clock`. */
@@ -101,7 +102,7 @@ export async function playStored(lesson, name, address, { isThorough = false } =
   }, [name, runs, unlisted, PATIENCE_MS]);
 }
 
-/** Goes from the map into a lesson, takes steps, shares the run, goes back, and opens the link. Gives that link. */
+/** Goes from the map into a lesson, takes steps, shares the run, goes back, and opens the link. */
 export async function fromMapAndBack(lesson, name, steps) {
   const { page } = lesson;
   await page.locator(`:is(.map, .home__design) a[href="#/lesson/${name}"]`).click();
@@ -115,7 +116,6 @@ export async function fromMapAndBack(lesson, name, steps) {
   await page.evaluate((hash) => (location.hash = hash), link.hash);
   await page.locator('.banner').waitFor();
   await lesson.until({ digest: link.digest });
-  return link;
 }
 
 /** One pass through the tabs. axe sees the whole page at the first, and every third panel: lessons take turns at which. */
@@ -171,10 +171,7 @@ async function useTools(visits, lesson) {
   await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
   await page.goto(visits.address);
   await page.waitForSelector(APP);
-  const { hash, digest } = await fromMapAndBack(visit, id, 40);
-  await visit.revisit(hash);
-  await page.locator('.banner').waitFor();
-  await visit.until({ digest });
+  await fromMapAndBack(visit, id, 40);
 
   await checkTabs(visit, lesson);
   if (rules.length > 0) {
@@ -186,6 +183,6 @@ async function useTools(visits, lesson) {
 }
 
 export default forEachLesson([], (lesson) => ({
-  'Continue leads through its stories, whose hardest cards can be read on every screen': (visits) => walkStories(visits, lesson),
+  'Continue leads through its stories, whose hardest cards can be read on every screen': tagged(['sample'], (visits) => walkStories(visits, lesson)),
   'its page, a crash, the map, its link, its tabs, a rule and its stored runs work on a phone': (visits) => useTools(visits, lesson),
 }));

@@ -59,8 +59,9 @@ export function select(all, { tags = [], lessons = [], words = [], isThorough = 
 
   const isOf = (test, id) => test.tags.includes(`lesson:${id}`);
   const isNamed = (test, word) => test.name.includes(word);
+  const isInDepth = (test) => isThorough || thorough.some((id) => isOf(test, id));
   const tests = all
-    .filter((test) => isThorough || !test.tags.includes('thorough') || thorough.some((id) => isOf(test, id)))
+    .filter((test) => !test.tags.includes(isInDepth(test) ? 'sample' : 'thorough'))
     .filter((test) => tags.every((tag) => test.tags.includes(tag)))
     .filter((test) => lessons.length === 0 || lessons.some((id) => isOf(test, id)))
     .filter((test) => words.length === 0 || words.some((word) => isNamed(test, word)));

@@ -12,7 +12,9 @@ const ALL = testsOf('t', {
   short: test('brief', 'firefox'),
   'a story': test('lesson:a'),
   'a deep': test('lesson:a', 'thorough', 'firefox-only'),
+  'a sample': test('lesson:a', 'sample'),
   'b story': test('lesson:b'),
+  'b sample': test('lesson:b', 'sample'),
   'b deep': test('lesson:b', 'thorough'),
 });
 
@@ -20,10 +22,10 @@ const chosen = (wish) => select(ALL, wish, ['a']).map(({ name }) => name);
 
 export default {
   'tags, lessons and words choose tests, and the long ones come first'() {
-    assert.deepEqual(chosen({}), ['Firefox: t: short', 't: a story', 'Firefox: t: a deep', 't: b story', 't: plain', 't: short']);
+    assert.deepEqual(chosen({}), ['Firefox: t: short', 't: a story', 'Firefox: t: a deep', 't: b story', 't: b sample', 't: plain', 't: short']);
     assert.deepEqual(chosen({ tags: ['brief'] }), ['t: short']);
     assert.deepEqual(chosen({ tags: ['firefox'] }), ['Firefox: t: short', 'Firefox: t: a deep']);
-    assert.deepEqual(chosen({ lessons: ['b'] }), ['t: b story']);
+    assert.deepEqual(chosen({ lessons: ['b'] }), ['t: b story', 't: b sample']);
     assert.deepEqual(chosen({ lessons: ['b'], isThorough: true }), ['t: b story', 't: b deep']);
     assert.deepEqual(chosen({ words: ['plain', 'b st'] }), ['t: b story', 't: plain']);
   },

@@ -6,6 +6,7 @@ export const TAGS = {
   firefox: 'runs in Firefox as well',
   'firefox-only': 'runs in Firefox alone, because another test does the same in Chromium',
   thorough: 'runs for the lessons of THOROUGH, and for any lesson with --thorough',
+  sample: 'is left out for a lesson that gets the thorough tests, since one of them checks all of it',
   slow: 'starts early, so that no core waits for it at the end',
 };
 
