@@ -11,9 +11,9 @@ use crate::setup::{self, Need, browser};
 use crate::site;
 use crate::tree::Tree;
 
-/// Builds the optimised site into `dist/`, prints each visit's download size, and returns whether all are within
-/// budget. Another compiler gives other sizes, so an excess is a warning here.
-pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<bool, String> {
+/// Builds the optimised site into `dist/`, prints each visit's download size, and returns what it warns of, if
+/// anything. Another compiler gives other sizes, so a download that is over its budget is only a warning here.
+pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<Option<&'static str>, String> {
     let dist = tree.path("dist");
     let page = site::build(tree, &dist, public_url)?;
     let read = read(&dist)?;
@@ -41,7 +41,8 @@ pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<bool, String> {
         run::tell(&format!("warning: {excess}"));
     }
     run::say("The site is in dist/: copy that folder to any static host.");
-    Ok(verdict.is_ok())
+    let excess = verdict.is_err().then_some("a download is over its budget");
+    Ok(excess.or(page.has_warnings.then_some("the compiler has warnings")))
 }
 
 /// Records the README's animation from the built site.

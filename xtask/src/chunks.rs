@@ -68,6 +68,8 @@ pub struct Page {
     pub hashes: BTreeMap<String, String>,
     /// Whether it has the standard library that is built for size.
     pub has_small_std: bool,
+    /// Whether the compiler has warnings about it.
+    pub has_warnings: bool,
 }
 
 impl Page {
@@ -91,7 +93,10 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
         fs::remove_dir_all(&work).map_err(|error| told(&work, &error))?;
     }
     fs::create_dir_all(&work).map_err(|error| told(&work, &error))?;
-    let (compiled, has_small_std) = compile(tree)?;
+    run::announce("The page", "cargo compiles it to WebAssembly, with all lessons (about 5 minutes on two cores)");
+    let has_small_std = small_std::is_used(tree, || compile(tree, &["unicode_names2"], true).map(drop));
+    let has_warnings = compile(tree, &["netsplit", "--bin", PAGE, "--features", "split"], has_small_std)?;
+    let compiled = tree.compiled(&format!("{TARGET}/web/{PAGE}.wasm"));
     run::announce("The chunks", "the page's wasm is split at the lessons");
     let mut split = tree.command("wasm-split-cli");
     split.arg(&compiled).arg(&work).args(["--out-name", PAGE]).env("RUST_LOG", "error");
@@ -112,7 +117,7 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
     run::stream(&mut bindgen)?;
     shrink(tree, &work, &by_effort(&chunks))?;
     let page = put(tree, &work, dist, chunks)?;
-    Ok(Page { has_small_std, ..page })
+    Ok(Page { has_small_std, has_warnings, ..page })
 }
 
 /// Each wasm file with its optimisation flags. The slowest come first, so that the build does not end up waiting on a
@@ -130,16 +135,8 @@ fn by_effort(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> {
     [page].into_iter().chain(first).chain(rest).collect()
 }
 
-/// Compiles the page. Gives the path of its wasm, and whether that has the small standard library.
-fn compile(tree: &Tree) -> Result<(PathBuf, bool), String> {
-    run::announce("The page", "cargo compiles it to WebAssembly, with all lessons (about 5 minutes on two cores)");
-    let is_small = small_std::is_used(tree, || run_cargo(tree, &["unicode_names2"], true));
-    run_cargo(tree, &["netsplit", "--bin", PAGE, "--features", "split"], is_small)?;
-    Ok((tree.compiled(&format!("{TARGET}/web/{PAGE}.wasm")), is_small))
-}
-
-/// Compiles a package for the site. `what` is its name, and any options after that.
-fn run_cargo(tree: &Tree, what: &[&str], has_small_std: bool) -> Result<(), String> {
+/// Compiles a package for the site. `what` is its name, and any options after that. Returns whether it has warnings.
+fn compile(tree: &Tree, what: &[&str], has_small_std: bool) -> Result<bool, String> {
     let mut cargo = tree.command("cargo");
     cargo.args(["build", "--profile", "web", "--target", TARGET, "--package"]).args(what);
     // The splitter reads relocations.
@@ -148,7 +145,7 @@ fn run_cargo(tree: &Tree, what: &[&str], has_small_std: bool) -> Result<(), Stri
         cargo.args(small_std::FOR_CARGO).env(small_std::ALLOWED, "1");
         flags = format!("{flags} {}", small_std::FOR_RUSTC.join(" "));
     }
-    run::stream(cargo.env("RUSTFLAGS", flags.trim()))
+    run::compile(cargo.env("RUSTFLAGS", flags.trim()))
 }
 
 /// Extra flags for rustc, added to those already set: local crate paths should not leak, and the same source should
@@ -301,6 +298,7 @@ mod tests {
         let chunk = |name: &str| (name.to_owned(), vec![format!("split_{name}")]);
         Page {
             has_small_std: true,
+            has_warnings: false,
             stem: String::new(),
             files: vec![("raft".into(), "raft-1.wasm".into()), ("shared".into(), "shared-2.wasm".into())],
             chunks: ["raft", "shared"].map(chunk).into(),

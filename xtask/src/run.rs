@@ -111,17 +111,22 @@ pub fn lines(command: &mut Command, on_line: &mut dyn FnMut(&str)) -> io::Result
     Ok(child.wait()?.success())
 }
 
-/// Like [`stream`], without the lines for which `is_noise` holds.
-pub fn stream_but(command: &mut Command, mut is_noise: impl FnMut(&str) -> bool) -> Result<(), String> {
-    let succeeded = watch(command, |line| {
-        if !is_noise(line) {
-            tell(line);
-        }
+/// Like [`stream`], for cargo. Returns whether the compiler has warnings.
+pub fn compile(cargo: &mut Command) -> Result<bool, String> {
+    let mut has_warned = false;
+    let succeeded = watch(cargo, |line| {
+        has_warned |= counts_warnings(line);
+        tell(line);
     })?;
     match succeeded {
-        true => Ok(()),
-        false => Err(format!("`{}` failed; its own words are above", shown(command))),
+        true => Ok(has_warned),
+        false => Err(format!("`{}` failed; its own words are above", shown(cargo))),
     }
+}
+
+/// Whether this is cargo's line that sums up the warnings of a crate, and not one about its network, say.
+fn counts_warnings(line: &str) -> bool {
+    line.contains("warning") && line.contains(") generated ")
 }
 
 /// Runs a quick query and returns its standard output, or `None` if the program is missing or fails.
@@ -233,6 +238,13 @@ mod tests {
         assert_eq!(quietly(&mut cargo("--version")), Ok(()));
         let problem = quietly(&mut cargo("--no-such-option")).expect_err("it fails");
         assert!(problem.contains("failed:\n"), "{problem}");
+    }
+
+    #[test]
+    fn only_warnings_about_the_code_count() {
+        assert!(counts_warnings("warning: `netsplit` (lib test) generated 1 warning"));
+        assert!(counts_warnings("warning: `xtask` (bin \"xtask\") generated 2 warnings (1 duplicate)"));
+        assert!(!counts_warnings("warning: spurious network error (2 tries remaining)"));
     }
 
     #[test]

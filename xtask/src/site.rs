@@ -218,6 +218,7 @@ mod tests {
             chunks: names.map(|name| (name.to_owned(), vec![])).into(),
             hashes: [("netsplit-web-1.js".into(), "S".into()), ("a_b.wasm".into(), "A".into())].into(),
             has_small_std: true,
+            has_warnings: false,
         }
     }
 

@@ -83,18 +83,15 @@ struct Here {
 
 impl Here {
     /// A split page begins with nothing.
-    #[cfg(feature = "split")]
     fn at_start() -> Self {
-        Self::default()
-    }
-
-    #[cfg(not(feature = "split"))]
-    fn at_start() -> Self {
-        Self {
-            openings: RefCell::new(lessons::all().iter().map(|entry| entry.opening).collect()),
-            entries: RefCell::new(lessons::all().iter().collect()),
-            others: RefCell::new(wiring::CHUNKS.into()),
+        let here = Self::default();
+        #[cfg(not(feature = "split"))]
+        {
+            here.openings.replace(lessons::all().iter().map(|entry| entry.opening).collect());
+            here.entries.replace(lessons::all().iter().collect());
+            here.others.replace(wiring::CHUNKS.into());
         }
+        here
     }
 }
 

@@ -38,12 +38,11 @@ pub fn native(tree: &Tree, depth: Depth) -> Outcome {
     of(&[]).and_then(|| of(&["--bench", "*"])).and_then(|| warnings(&mut rewriter, depth))
 }
 
-/// Lints the page and its tests, in the build that those tests run. The page as it is split compiles other lines.
+/// Lints the page and its tests, in the build that those tests run. Only the kit has lines for the split page alone. What
+/// splitting leaves unused in other crates, the build reports.
 pub fn wasm(tree: &Tree, depth: Depth) -> Outcome {
     let mut split = tree.command("cargo");
-    split.args(["clippy", "--target", TARGET, "--no-deps", "--features", "split"]);
-    // Only these two have lines for wasm alone.
-    split.args(["--package", "netsplit", "--package", "netsplit-kit"]);
+    split.args(["clippy", "--target", TARGET, "--no-deps", "--features", "split", "--package", "netsplit-kit"]);
     warnings(browser::in_browser(tree, true).arg("--no-run"), depth).and_then(|| warnings(&mut split, depth))
 }
 
@@ -75,20 +74,10 @@ fn is_python_source(file: &str) -> bool {
 
 /// Runs cargo, which repeats the warnings of what it has compiled before.
 fn warnings(cargo: &mut Command, depth: Depth) -> Outcome {
-    let mut has_warned = false;
-    let done = run::stream_but(cargo, |line| {
-        has_warned |= counts_warnings(line);
-        false
-    });
-    match done {
-        Ok(()) if has_warned => Outcome::warned("clippy has warnings", depth == Depth::Strict),
-        done => done.into(),
+    match run::compile(cargo) {
+        Ok(true) => Outcome::warned("clippy has warnings", depth == Depth::Strict),
+        done => done.map(drop).into(),
     }
-}
-
-/// Whether this is cargo's line that sums up the warnings of a crate, and not one about its network, say.
-fn counts_warnings(line: &str) -> bool {
-    line.contains("warning") && line.contains(") generated ")
 }
 
 #[cfg(test)]
@@ -104,12 +93,5 @@ mod tests {
             "crates/python/src/lib.rs",
         ];
         assert_eq!(files.map(is_python_source), [true, true, false, false]);
-    }
-
-    #[test]
-    fn only_warnings_about_the_code_count() {
-        assert!(counts_warnings("warning: `netsplit` (lib test) generated 1 warning"));
-        assert!(counts_warnings("warning: `xtask` (bin \"xtask\") generated 2 warnings (1 duplicate)"));
-        assert!(!counts_warnings("warning: spurious network error (2 tries remaining)"));
     }
 }

@@ -55,7 +55,7 @@ const BEFORE_COMPILING: [Need; 4] = [Need::Wasm, Need::StdSources, Need::Lints, 
 /// The stages that need neither wasm nor a browser.
 const FAST: [&str; 3] = ["format", "lints", "tests"];
 
-/// Every stage. Those that play the page in real time come last, when nothing compiles any more.
+/// Every stage. The end-to-end tests come last, when nothing compiles any more.
 const STAGES: [Stage; 10] = {
     use Need::*;
     [
@@ -72,13 +72,13 @@ const STAGES: [Stage; 10] = {
         Stage { name: "lints for JavaScript", lane: Lane::Beside(0), needs: always(&[Npm]), run: lints::javascript },
         Stage { name: "lints for Python", lane: Lane::Beside(0), needs: always(&[PythonLints]), run: lints::python },
         Stage { name: "build", lane: Lane::Beside(1), needs: (setup::TO_BUILD, None), run: build },
+        Stage { name: "WebKit", lane: Lane::Beside(1), needs: (&[Npm, WebKit], None), run: browser::webkit },
         Stage {
             name: "end to end",
             lane: Lane::Front,
             needs: (&[Npm, Chrome, Shell, Firefox, Workshop], Some(&[Wasm, Npm, Chrome, Trunk, Bindgen, Workshop])),
             run: browser::end_to_end,
         },
-        Stage { name: "WebKit", lane: Lane::Front, needs: (&[Npm, WebKit], None), run: browser::webkit },
     ]
 };
 
@@ -130,13 +130,18 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
         Outcome::default()
     });
     let stages = provided(&planned, depth, &lacking, &mut report);
-    let mut lanes = Vec::new();
-    for lane in 0..3 {
+    let is_set_up = !report.has_failed();
+    let start = |lane, goes_on: bool| {
         let of_lane = stages.iter().filter(|stage| stage.lane == Lane::Beside(lane));
-        let names = of_lane.filter(|_| stages.len() > 1 && !report.has_failed());
-        lanes.push(Beside::start(names.map(|stage| stage.name).collect(), depth)?);
-    }
+        let names = of_lane.filter(|_| stages.len() > 1 && is_set_up && goes_on);
+        Beside::start(names.map(|stage| stage.name).collect(), depth)
+    };
+    let mut lanes = vec![start(0, true)?, start(1, true)?];
     for stage in &stages {
+        // This lane holds cargo's lock for minutes. The native tests must be compiled by then, to run meanwhile.
+        if lanes.len() == 2 && !["format", "lints"].contains(&stage.name) {
+            lanes.push(start(2, depth == Depth::Strict || !report.has_failed())?);
+        }
         report.stage(stage.name, stage.after(), || match stage.lane {
             Lane::Beside(lane) if stages.len() > 1 => lanes[lane].collect(),
             _ => (stage.run)(tree, depth),
@@ -207,8 +212,8 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
 
 fn build(tree: &Tree, depth: Depth) -> Outcome {
     match bundle::build(tree, None) {
-        Ok(true) => Outcome::default(),
-        Ok(false) => Outcome::warned("a download is over its budget", depth == Depth::Strict),
+        Ok(None) => Outcome::default(),
+        Ok(Some(warning)) => Outcome::warned(warning, depth == Depth::Strict),
         Err(problem) => Err(problem).into(),
     }
 }

@@ -1,6 +1,7 @@
 //! The stage of the native tests.
 
 use std::cmp::Reverse;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
@@ -47,22 +48,33 @@ fn run_all(tree: &Tree, depth: Depth) -> Result<Outcome, String> {
     // The largest tend to take longest.
     binaries.sort_by_key(|(binary, _)| Reverse(binary.metadata().map_or(0, |file| file.len())));
     let results = Mutex::new((Tally::default(), 0));
+    let mut examples = cargo_test(tree);
+    // They are compiled on one core, and may have to wait for cargo's lock.
+    let examples = thread::spawn(move || captured(examples.arg("--doc")));
     let heartbeat = Heartbeat::start("running the tests");
     run::on_all_cores(&binaries, |(binary, package)| {
-        let (mut output, runner) = (String::new(), || runner(tree, binary, package, depth));
+        let runner = || runner(tree, binary, package, depth);
         let tells_times = run::ask(runner().args(TIMED).arg("--list")).is_some();
-        let ran =
-            run::lines(runner().args(TIMED.iter().filter(|_| tells_times)), &mut |line| output.extend([line, "\n"]));
+        let (output, ran) = captured(runner().args(TIMED.iter().filter(|_| tells_times)));
         let (tally, excused) = &mut *results.lock().expect(NO_PANIC);
         run::tell(&format!("    $ {} in {}", binary.display(), package.display()));
         tally.add(&output, ran.map_err(|error| told(binary, &error)));
         *excused += output.lines().filter(|line| lacks_histories(line)).count() as u64;
         Ok(())
     })?;
+    let (output, ran) = examples.join().expect(NO_PANIC);
     drop(heartbeat);
     let (mut tally, excused) = results.into_inner().expect(NO_PANIC);
-    tally.run(cargo_test(tree).arg("--doc"));
+    run::tell("    $ cargo test --workspace --doc");
+    tally.add(&output, ran.map_err(|error| format!("cargo could not run: {error}")));
     Ok(tally.finish().with_skips_up_to(excused, depth))
+}
+
+/// All that a command prints, and whether it succeeded.
+fn captured(command: &mut Command) -> (String, io::Result<bool>) {
+    let mut output = String::new();
+    let ran = run::lines(command, &mut |line| output.extend([line, "\n"]));
+    (output, ran)
 }
 
 /// Runs the tests of the lessons and of grading with the largest numbers of seeds.
@@ -73,7 +85,13 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
 }
 
 fn runner(tree: &Tree, binary: &Path, package: &Path, depth: Depth) -> Command {
-    let mut runner = tree.command(&binary.to_string_lossy());
+    // These tests can fill every core, so they yield to the other stages, which often can use only one.
+    let is_nice = cfg!(unix) && tree.which("nice").is_some();
+    let binary = binary.to_string_lossy();
+    let mut runner = tree.command(if is_nice { "nice" } else { &binary });
+    if is_nice {
+        runner.args(["-n", "7", &binary]);
+    }
     runner.current_dir(package).env("CARGO_MANIFEST_DIR", package);
     runner.env("RUSTC_BOOTSTRAP", "1").env_remove("NETSPLIT_ALL");
     runner.envs((depth != Depth::Brief).then_some(("NETSPLIT_ALL", "1")));
