@@ -130,12 +130,15 @@ export class Visits {
     return new Lesson(page, context);
   }
 
-  /** Opens one address after the other as a first visit, in one page: that is cheaper than a profile for each. */
-  async *each([first, ...others], options = {}) {
+  /**
+   * Opens one address after the other as a first visit, in one page: that is cheaper than a profile for each. With `stays`
+   * it follows them as links, for addresses whose loading another test checks.
+   */
+  async *each([first, ...others], { stays = false, ...options } = {}) {
     const lesson = await this.visit({ ...options, path: first });
     yield { page: lesson.page, path: first };
     for (const path of others) {
-      await lesson.revisit(path);
+      await (stays ? lesson.follow(path) : lesson.revisit(path));
       yield { page: lesson.page, path };
     }
   }

@@ -129,7 +129,7 @@ async function checkTabs(visit, lesson) {
   });
 }
 
-/** On the opening screen, a crash is named at once and something follows. Under Tasks, nobody but the learner breaks anything. */
+/** On the opening screen, a crash is named at once and something follows. Under Tasks, nobody but the learner breaks anything. Gives the run's link. */
 async function crashAndWork(lesson) {
   const { page } = lesson;
   const server = page.locator('.nodes .node:not(.node--down) [data-pick]').first();
@@ -150,14 +150,16 @@ async function crashAndWork(lesson) {
     await lesson.skip(150);
   }
   await lesson.pause();
-  const { address } = await lesson.share();
+  const link = await lesson.share();
+  const { address } = link;
   const { stdout: script } = printed('run', address.match(/lesson\/([\w-]+)/)[1], '--link', address, '--print-script');
   const acts = script.split('\n').filter((line) => line.startsWith('@') && !line.includes(' request '));
   assert.equal(acts.length, 1, script);
   assert.match(acts[0], / crash /);
+  return link;
 }
 
-/** All that a lesson has besides its story, on a phone. Every other lesson is in the dark theme. */
+/** All that a lesson has besides its story, on a phone. Every other lesson is in the dark theme, and every fifth goes by the map. */
 async function useTools(visits, lesson) {
   const { id, rules } = lesson;
   const theme = LESSONS.indexOf(lesson) % 2 ? 'dark' : 'light';
@@ -166,12 +168,18 @@ async function useTools(visits, lesson) {
   const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}`, clock: true });
   const { page } = visit;
   await assertAlive(visit);
-  await crashAndWork(visit);
+  const { hash, digest } = await crashAndWork(visit);
 
   await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
-  await page.goto(visits.address);
-  await page.waitForSelector(APP);
-  await fromMapAndBack(visit, id, 40);
+  if (LESSONS.indexOf(lesson) % 5 === 0) {
+    await page.goto(visits.address);
+    await page.waitForSelector(APP);
+    await fromMapAndBack(visit, id, 40);
+  } else {
+    await visit.follow(hash);
+    await page.locator('.banner').waitFor();
+    await visit.until({ digest });
+  }
 
   await checkTabs(visit, lesson);
   if (rules.length > 0) {

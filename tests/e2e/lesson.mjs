@@ -77,6 +77,15 @@ export class Lesson {
     await this.reopen(hash);
   }
 
+  /** Goes to another hash without loading the site anew, and waits until the page has what it needs for that. */
+  async follow(hash) {
+    await this.page.evaluate((hash) => new Promise((changed) => {
+      addEventListener('hashchange', () => setTimeout(changed), { once: true });
+      location.hash = hash;
+    }), hash);
+    await this.loaded();
+  }
+
   /** Waits for a whole frame, from which the stage learns its size. */
   drawn() {
     return this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));

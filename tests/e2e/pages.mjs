@@ -410,7 +410,7 @@ export default {
   async 'the bar, the tab Reading and help lead to them, on a phone too'(visits) {
     const hrefs = (links) => links.evaluateAll((all) => all.map((it) => it.getAttribute('href')));
     for (const screen of [{}, PHONE]) {
-      for await (const { page } of visits.each(['', '#/tasks', '#/broken/raft', '#/nowhere'], { ...INSPECTING, ...screen })) {
+      for await (const { page } of visits.each(['', '#/tasks', '#/broken/raft', '#/nowhere'], { ...INSPECTING, ...screen, stays: true })) {
         const links = page.locator('.bar__pages a');
         assert.deepEqual(await hrefs(links), BESIDE);
         if (screen.touch) {
@@ -434,7 +434,7 @@ export default {
 
   'they can be read by everybody, in both languages and themes': tagged(['slow'], async (visits) => {
     for (const [lang, theme] of [['en', 'light'], ['zh', 'dark']]) {
-      for await (const { page, path } of visits.each(PAGES, { lang, theme })) {
+      for await (const { page, path } of visits.each(PAGES, { lang, theme, stays: lang === 'zh' })) {
         await shown(page, path.match(/\w+/)[0]);
         assert.deepEqual(await findings(page), [], `${path}, ${lang}`);
       }
@@ -443,7 +443,7 @@ export default {
 
   async 'they fit a phone, and can be touched'(visits) {
     for (const lang of ['en', 'zh']) {
-      for await (const { page, path } of visits.each(PAGES, { ...PHONE, lang })) {
+      for await (const { page, path } of visits.each(PAGES, { ...PHONE, lang, stays: true })) {
         await shown(page, path.match(/\w+/)[0]);
         assert.ok((await overflow(page)) <= 0, `${lang}: ${path} is wider than the screen`);
         const small = await page.locator('.beside .btn, .beside .check, .beside nav a').evaluateAll((all) =>
