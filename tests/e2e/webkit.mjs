@@ -126,8 +126,15 @@ async function freePort() {
   return port;
 }
 
-/** Starts a display and a driver on it, adds both to `started`, and gives the driver's address. */
-async function startDriver(started) {
+/** The display and the driver of the test that runs. */
+const started = [];
+
+function stopDriver() {
+  for (const child of started.splice(0)) child.kill();
+}
+
+/** Starts a display and a driver on it, and gives the driver's address. */
+async function startDriver() {
   const xvfb = spawn('Xvfb', ['-displayfd', '1', '-screen', '0', '1366x900x24', '-nolisten', 'tcp'], { stdio: ['ignore', 'pipe', 'ignore'] });
   started.push(xvfb);
   const [display] = await once(xvfb.stdout, 'data', { signal: AbortSignal.timeout(PATIENCE_MS) });
@@ -139,10 +146,14 @@ async function startDriver(started) {
   return driver;
 }
 
-/** Runs one test as a first visit to Raft, and says `passed` or `failed`. */
-async function attempt({ name, test }, driver, address) {
+/**
+ * Runs one test as a first visit to Raft, and says `passed` or `failed`. Each has a display of its own, so that a browser
+ * that hangs cannot disturb the next one.
+ */
+async function attempt({ name, test }, address) {
   let session;
   try {
+    const driver = await startDriver();
     session = `${driver}/session/${(await command('POST', `${driver}/session`, { capabilities: {} })).sessionId}`;
     await command('POST', `${session}/url`, { url: `${address}raft/` });
     const page = new Page(session);
@@ -156,6 +167,7 @@ async function attempt({ name, test }, driver, address) {
   } finally {
     // A browser that no longer answers ends with its display.
     if (session) await command('DELETE', session).catch(() => {});
+    stopDriver();
   }
 }
 
@@ -168,14 +180,12 @@ async function main() {
     console.log(`0 passed, 0 failed, ${tests.length} skipped`);
     return;
   }
-  const started = [];
-  process.on('exit', () => started.forEach((child) => child.kill()));
+  process.on('exit', stopDriver);
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
   let ended = { passed: [], flaky: [], failed: tests.map(({ name }) => name), skipped: [] };
   try {
     const { address } = await serve(DIST);
-    const driver = await startDriver(started);
-    ended = await attemptAll(tests, 1, (test) => attempt(test, driver, address));
+    ended = await attemptAll(tests, 1, (test) => attempt(test, address));
   } catch (error) {
     console.log(error.stack);
   }
