@@ -1,6 +1,6 @@
 //! The wording of client requests: the register commands shared with other lessons, plus servers joining and leaving.
 
-use crate::protocol::{Change, Client, Command};
+use crate::protocol::{Change, Client, Command, addressed};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::register;
@@ -23,6 +23,9 @@ pub fn short(asked: Command) -> String {
 
 /// Describes a client's request.
 pub fn request(asked: &Command, lang: Lang) -> String {
+    if let Some((server, asked)) = addressed::parts(*asked) {
+        return say!(lang, "{} at S{server}", "{}（发给 S{server}）", register::request(&asked, lang));
+    }
     match Change::of(*asked) {
         Some(Change { server, joins: true }) => say!(lang, "let S{server} join", "让 S{server} 加入集群"),
         Some(Change { server, .. }) => {
@@ -32,7 +35,7 @@ pub fn request(asked: &Command, lang: Lang) -> String {
     }
 }
 
-/// Parses `join S5`, `leave S1` and the usual register commands.
+/// Parses `join S5`, `leave S1` and the usual register commands. A read or a write may end in `at S2`.
 pub fn parse(words: &str) -> Option<Command> {
     let server = |number: &str| Some(NodeId(number.trim().parse::<u16>().ok()?.checked_sub(1)?));
     for (verb, joins) in [("join S", true), ("leave S", false)] {
@@ -40,11 +43,17 @@ pub fn parse(words: &str) -> Option<Command> {
             return Some(Change { server, joins }.command());
         }
     }
-    register::parse(words)
+    match words.split_once(" at S") {
+        Some((asked, number)) => addressed::to(server(number)?, register::parse(asked)?),
+        None => register::parse(words),
+    }
 }
 
 /// The text that [`parse`] reads as this request.
 pub fn print(asked: &Command) -> String {
+    if let Some((server, asked)) = addressed::parts(*asked) {
+        return format!("{} at S{server}", register::print(&asked));
+    }
     match Change::of(*asked) {
         Some(Change { server, joins }) => {
             format!("{} S{server}", if joins { "join" } else { "leave" })
@@ -69,11 +78,20 @@ mod tests {
 
     #[test]
     fn requests_are_read_as_they_are_written() {
-        for words in ["join S5", "leave S1", "put x 7", "get y"] {
+        for words in ["join S5", "leave S1", "put x 7", "get y", "put x 7 at S1", "get z at S9"] {
             let asked = parse(words).expect("it is a request");
             assert_eq!(print(&asked), words);
         }
-        for wrong in ["join S0", "join 5", "leave", "join S5 S6"] {
+        for wrong in [
+            "join S0",
+            "join 5",
+            "leave",
+            "join S5 S6",
+            "get x at S0",
+            "get x at S",
+            "cas x 1 2 at S1",
+            "join S5 at S1",
+        ] {
             assert_eq!(parse(wrong), None, "{wrong}");
         }
     }

@@ -34,6 +34,11 @@ pub trait Serves: Protocol {
     /// The interval between each client's automatic requests; zero disables them.
     fn period(&self) -> Micros;
 
+    /// Splits a user's request into the server to ask first, if it names one, and the command to send.
+    fn addressed(&self, request: Command) -> (Option<NodeId>, Command) {
+        (None, request)
+    }
+
     /// The message that asks a server.
     fn ask(sequence: u64, command: Command) -> Self::Message;
     /// The timer of a client.
@@ -118,6 +123,8 @@ impl Client {
 
     /// Numbers a request, persisting the number before sending so that it is never reused.
     fn begin<P: Serves>(&mut self, protocol: &P, sequence: &mut u64, command: Command, cx: &mut Cx<P>) {
+        let (server, command) = protocol.addressed(command);
+        self.server = server.unwrap_or(self.server);
         *sequence += 1;
         let waiting = Waiting { sequence: *sequence, command, attempts: 1, redirects: 0 };
         self.waiting = Some(waiting);

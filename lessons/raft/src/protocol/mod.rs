@@ -64,6 +64,7 @@
 //! [thesis]: https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.pdf
 //! [Howard and Abraham 2020]: https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/
 
+pub(crate) mod addressed;
 mod election;
 pub mod figures;
 mod log;
@@ -400,6 +401,14 @@ impl Serves for Raft {
 
     fn period(&self) -> Micros {
         self.client_period
+    }
+
+    /// A client knows only the servers of its cluster (section 8).
+    fn addressed(&self, request: Command) -> (Option<NodeId>, Command) {
+        match addressed::parts(request) {
+            Some((server, command)) => (self.is_server(server).then_some(server), command),
+            None => (None, request),
+        }
     }
 
     fn ask(sequence: u64, command: Command) -> Message {

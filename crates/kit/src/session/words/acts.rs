@@ -359,7 +359,15 @@ fn parse_request(rest: &str, names: &dyn Names) -> Parsed<Input> {
     let (who, words) = split_word(rest);
     let id = node(who, names)?;
     match parse_payload(words).or_else(|| names.parse_request(words)) {
-        Some(request) => Ok(Input::Request(id, request)),
+        Some(request) => {
+            // A lesson reads a request without knowing how many servers the run has.
+            if let Some((_, server)) =
+                words.rsplit_once(" at ").filter(|(plain, _)| names.parse_request(plain).is_some())
+            {
+                node(server.trim(), names)?;
+            }
+            Ok(Input::Request(id, request))
+        }
         None => wrong(
             is_not(words, &Text::new("a request that can be made here", "这里能发出的请求")),
             names.request_advice().unwrap_or(Text::new(

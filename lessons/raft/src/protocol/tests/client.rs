@@ -48,3 +48,15 @@ fn a_restarted_client_uses_no_number_again() {
     one.runs(|raft, node, disk, cx| raft.on_request(node, disk, get(), cx));
     assert_eq!(one.did.invokes, [(2, get())]);
 }
+
+#[test]
+fn a_request_that_names_a_server_goes_there_when_its_turn_comes() {
+    let mut one = client();
+    for server in [S3, S1] {
+        let request = addressed::to(server, get()).expect("a read can be addressed");
+        one.runs(|raft, node, disk, cx| raft.on_request(node, disk, request, cx));
+    }
+    one.hears(S3, Message::ClientReply { sequence: 1, reply: Reply::Value(None) });
+    assert_eq!(one.did.sends, [(S1, Message::ClientRequest { sequence: 2, command: get() })]);
+    assert_eq!(one.did.invokes, [(2, get())]);
+}
