@@ -24,6 +24,8 @@ export default {
     await reply(page).click();
     await said(page, 'The client waits, then tries again.');
     await said(page, TWICE);
+    await reply(page).waitFor({ state: 'detached' });
+    assert.equal(await page.locator('.hero .message--lost').count(), 1, 'only the lost reply stays');
     assert.deepEqual(await findings(page), []);
     await page.getByRole('link', { name: 'Fix it: lesson 1' }).click();
     await page.waitForSelector('[data-role=run]');

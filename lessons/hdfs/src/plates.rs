@@ -159,7 +159,9 @@ pub fn books(world: &Cluster, lang: Lang) -> Vec<Fact> {
     if let (Some(name), Some(file)) = (name_node(world), file(world, block)) {
         let (live, doomed) = (counted(world, block), doomed(world, block));
         let extra = doomed.only(&|id| !is_outdated(world, id, block));
-        let (count, wanted) = (live.size() + extra.size(), file.wanted);
+        // A name node that trusts an old report has a holder in both sets.
+        let holders = Nodes(live.0 | extra.0);
+        let (count, wanted) = (holders.size(), file.wanted);
         let down = Nodes(live.0 & fallen(world).0);
         let tally = say!(lang, "{count} of {wanted} replicas", "{count} 个副本，应有 {wanted}");
         let tally = match count {
@@ -192,7 +194,7 @@ pub fn books(world: &Cluster, lang: Lang) -> Vec<Fact> {
             let path = joined(file.pipeline.iter().map(|id| format!("D{id}")), " → ");
             facts.push(Fact::words("where", lang.pick("goes to", "写往"), path));
         } else if count > 0 {
-            facts.push(Fact::words("where", lang.pick("is on", "位于"), names(Nodes(live.0 | extra.0))));
+            facts.push(Fact::words("where", lang.pick("is on", "位于"), names(holders)));
         }
     }
     let count = files(world).iter().filter(|file| file.wanted > 0).count();

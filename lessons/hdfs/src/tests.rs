@@ -163,6 +163,15 @@ fn latency_delays_a_write_and_the_copy_time_delays_a_copy() {
 }
 
 #[test]
+fn the_plate_counts_a_holder_once_though_its_old_report_is_trusted() {
+    let settings = kit::given!["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10];
+    let script = "400ms cut NN>D1; 400ms cut NN>D8; 400ms request C1 setrep a 1; 1.6s end";
+    let world = testkit::played::<This>(settings, 1, script).world;
+    let facts = crate::plates::books(&world, engine::i18n::Lang::En);
+    assert_eq!(facts[0].value[1], kit::scene::Piece::Words("2 replicas, not 1".to_owned()));
+}
+
+#[test]
 fn a_paused_writer_cannot_write_after_its_empty_file_is_deleted() {
     for replication in [1, 3] {
         let mut world = ready(&[("replication", replication)]);

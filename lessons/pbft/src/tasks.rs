@@ -2,8 +2,8 @@
 
 use crate::PbftLesson as This;
 use crate::protocol::{Note, Pbft, Value};
-use crate::replicas::Step;
-use engine::i18n::{Lang, Text};
+use crate::replicas::{Step, replica};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Lie, NodeFault, Record, Target, What, World};
 use kit::session::{Refutation, Seen, Task, TaskCondition};
 use kit::{mistake, remember, task};
@@ -108,6 +108,27 @@ fn answered(progress: &mut Progress, _: &World<Pbft>, step: Step) -> Option<Text
     progress.after(step).is_answered.then(|| Text::new("the client gets a result", "客户端得到了结果"))
 }
 
+/// A plate shows the view that a replica is in, which need not be the view of the commits by which it executed.
+fn second_view(progress: &Progress, world: &World<Pbft>, lang: Lang) -> TaskCondition {
+    let goal = lang.pick("another executes by the commits of another view", "另一个凭另一视图的提交票执行");
+    let mut honest = world.protocol().replica_ids().filter(|id| progress.liars & (1 << id.0) == 0);
+    let near_miss = honest.find_map(|id| {
+        let state = replica(world, id);
+        let used = state.executed?.view;
+        (used != state.view).then_some((id.0, state.view, used))
+    });
+    let is_met = progress.has_two_views();
+    let words = match near_miss {
+        Some((id, view, used)) if !is_met => say!(
+            lang,
+            "{goal} (R{id} is in view {view}, but used forwarded commits of view {used})",
+            "{goal}（R{id} 虽在视图 {view}，用的却是其他副本转发的视图 {used} 的提交票）"
+        ),
+        _ => goal.to_owned(),
+    };
+    TaskCondition::new(is_met, words)
+}
+
 pub fn conditions(task: &str, seen: &Seen<'_, Pbft>, lang: Lang) -> Vec<TaskCondition> {
     let is = |is_met, en, zh| TaskCondition::new(is_met, lang.pick(en, zh));
     let mut progress = Progress::default();
@@ -124,7 +145,7 @@ pub fn conditions(task: &str, seen: &Seen<'_, Pbft>, lang: Lang) -> Vec<TaskCond
         )],
         "views" => vec![
             is(it.has_honestly_executed(|_, _| true), "an honest replica executes", "一个诚实的副本执行"),
-            is(it.has_two_views(), "another executes by the votes of another view", "另一个凭另一视图的投票执行"),
+            second_view(it, seen.world, lang),
         ],
         "pair" | "five" => vec![
             is(it.has_value(Value::A), "an honest replica executes A", "一个诚实的副本执行 A"),

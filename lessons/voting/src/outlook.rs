@@ -65,13 +65,13 @@ fn of_majority(it: &Majority, world: &World, lang: Lang) -> String {
         None => say!(lang, "No working voter can reach the client", "没有正常工作的表决器能联系到客户端"),
         Some(right) if it.voters == 1 => say!(
             lang,
-            "The voter needs {need} of {all} modules and can hear the right answer from {right}",
-            "表决器需要 {need}/{all} 个模块一致，能从 {right} 个收到正确答案"
+            "For a new request, the voter needs {need} of {all} modules and could hear the right answer from {right}",
+            "若再发请求，表决器需要 {need}/{all} 个模块一致，能从 {right} 个收到正确答案"
         ),
         Some(right) => say!(
             lang,
-            "Up to {right} of {all} modules and {voters} of 3 voters can deliver the right answer",
-            "至多 {right}/{all} 个模块和 {voters}/3 个表决器能送达正确答案"
+            "For a new request, up to {right} of {all} modules and {voters} of 3 voters could deliver the right answer",
+            "若再发请求，至多 {right}/{all} 个模块和 {voters}/3 个表决器能送达正确答案"
         ),
     };
     say!(lang, "{why}, so the client {so} the right result.", "{why}，所以客户端{so}正确结果。")

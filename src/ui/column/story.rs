@@ -18,6 +18,7 @@ use web_sys::js_sys::Date;
 use yew::prelude::*;
 
 static RETURN: Text = Text::new("Back to the story", "回到讲解");
+static SKIP: Text = Text::new("Skip the question", "跳过此题");
 
 /// What the story shows.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
@@ -328,6 +329,7 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
         (Way::Stuck(true), _) => (strings.story_repair, Sign::Onward, Act::Repair),
         (Way::Stuck(false), _) => (strings.story_again, Sign::Restart, Act::Rerun),
         (Way::Asks(false), _) => (strings.story_question, Sign::Onward, Act::Continue),
+        (Way::Asks(true), _) => (SKIP.get(lang), Sign::Onward, Act::Continue),
         _ if is_opening => (strings.story_begin, Sign::Onward, Act::Continue),
         _ => (strings.story_continue, Sign::Onward, Act::Continue),
     };

@@ -221,6 +221,9 @@ impl Hero {
         // A lost reply stays to the end, since it is the cause of what follows.
         let mut staging = self.run.staging(AFTERMATH, None, lang);
         pare_down(&mut staging);
+        if is_charged_twice(&*self.run) {
+            keep_only_lost(&mut staging);
+        }
         if *self.staging == staging {
             self.painter.paint(now);
         } else {
@@ -320,6 +323,13 @@ fn pare_down(staging: &mut Staging) {
             (spot.width_px, spot.rows, spot.large) = if zone.aside { (0.0, 0, false) } else { (width_px, 1, large) };
         }
     }
+}
+
+/// The run stops as the second reply sets out. Beside the lost one it has no room for words, and would be an empty shape.
+fn keep_only_lost(staging: &mut Staging) {
+    let mut messages = staging.scene.messages.iter();
+    staging.capsules.retain(|_| messages.next().is_some_and(|message| message.lost.is_some()));
+    staging.scene.messages.retain(|message| message.lost.is_some());
 }
 
 fn is_charged_twice(run: &dyn Session) -> bool {

@@ -1,9 +1,10 @@
 //! Answers that are known from the literature, or from working the cases out by hand.
 
 use engine::checks::Verdict;
+use engine::i18n::Lang;
 use engine::sim::{Micros, What};
 use kit::given;
-use kit::session::{Lesson, Params, Session, Teaching};
+use kit::session::{Lesson, Params, Playable, Session, Teaching};
 use lesson_pbft::PbftLesson as This;
 use lesson_pbft::protocol::Message;
 use testkit::played;
@@ -53,6 +54,14 @@ fn a_second_faulty_replica_ends_the_claim_even_after_the_first_is_honest_again()
         let run = played::<This>(&[], 1, &format!("{SENT}; {faults}; 4s end")).run;
         assert_eq!(run.properties()[0].verdict == Verdict::Holding, is_claimed, "{faults}");
     }
+}
+
+#[test]
+fn the_task_of_two_views_says_why_forwarded_commits_do_not_count() {
+    let run = played::<This>(&[], 1, include_str!("../../scripts/views.tempting.txt")).run;
+    let second = (&run as &dyn Session).conditions("views", Lang::En).remove(1);
+    assert!(!second.is_met);
+    assert!(second.words.contains("R4 is in view 1, but used forwarded commits of view 0"), "{}", second.words);
 }
 
 #[test]

@@ -159,8 +159,8 @@ fn playground() -> Playground<Raft> {
         (Text::new("Snapshots omit members", "快照不含成员"), given!["variant" = "members-forgotten"]),
     );
     let scene = Text::new(
-        "S1 to S4 are members, but S2 has failed. S5 is an empty spare. Snapshots replace old log entries, and can list the members.",
-        "成员是 S1 至 S4，但 S2 已故障。S5 是空白的备用服务器。快照会代替旧的日志条目，也可以记录成员。",
+        "S1 to S4 are members, but S2 has failed. S5, an empty spare, is down for now. Snapshots replace old log entries, and can list the members.",
+        "成员是 S1 至 S4，但 S2 已故障。S5 是空白的备用服务器，暂时宕机。快照会代替旧的日志条目，也可以记录成员。",
     );
     Playground::new(roster, Micros::from_ms(40), outcome, explain)
         .asks(Text::new("How does a cluster remember who belongs to it?", "集群如何记住自己有哪些成员？"))

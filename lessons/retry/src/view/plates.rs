@@ -138,10 +138,14 @@ fn books(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     let mut charges = vec![Piece::Words(format!("{}×", slot.disk.charges))];
     let service = slot.node.as_ref().and_then(Node::service);
     let asked: u64 = world.protocol().client_ids().filter_map(|id| Some(world.slot(id)?.disk.sequence)).sum();
+    // Keys count payments only if all attempts of a payment share one.
+    let paid = if world.protocol().variants.has(Variant::KeyForEachAttempt) { 0 } else { slot.disk.receipts.len() };
     if slot.disk.charges > asked {
         charges.push(Piece::Bad(say!(lang, "a double charge", "重复扣款")));
     } else if service.is_some_and(|service| service.duplicates > 0) {
         charges.push(Piece::Good(say!(lang, "no duplicate", "没有重复扣款")));
+    } else if paid > 1 && paid as u64 == slot.disk.charges {
+        charges.push(Piece::Words(say!(lang, "for {paid} payments", "对应 {paid} 笔付款")));
     }
     vec![
         Fact::new("keys", lang.pick("keys", "键"), keys).on_disk(),
