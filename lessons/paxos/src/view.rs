@@ -189,7 +189,7 @@ fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang:
             _ => "",
         },
         (Phase::Idle, _) if disk.votes.is_empty() && world.in_flight().values().any(is_promise) => {
-            lang.pick("refuses lower", "拒绝更低编号")
+            lang.pick("promises", "作出承诺")
         }
         (Phase::Idle, _) => "",
     };

@@ -29,6 +29,7 @@ pub struct Seat {
     pub area: Area,
     pub rows: u8,
     pub large: bool,
+    pub stacked: bool,
     /// Whether it is left out while a card does not concern it.
     pub aside: bool,
     /// The width of the stage, for a plate without a zone: its tabs may be wider than it is.
@@ -66,7 +67,11 @@ impl Seat {
     }
 
     pub fn row_height(&self) -> f64 {
-        if self.large { 56.0 } else { 25.0 }
+        match (self.large, self.stacked) {
+            (true, _) => 56.0,
+            (_, true) => 38.0,
+            _ => 25.0,
+        }
     }
 
     fn settle(&mut self, stage: Point) {
@@ -228,6 +233,7 @@ impl Layout {
                 area: Area { at: node.at, size: at(side, side) },
                 rows: kin.map(|other| self.places[other].1).max().unwrap_or(0),
                 large: false,
+                stacked: false,
                 aside: false,
                 loose_in: Some(self.size.x),
                 width: if is_dot { 0.0 } else { width },
@@ -264,6 +270,7 @@ impl Layout {
             *seat = Seat {
                 rows: spot.rows,
                 large: spot.large,
+                stacked: spot.stacked,
                 aside: zone.aside,
                 loose_in: None,
                 width: spot.width_px,
@@ -348,6 +355,7 @@ impl Layout {
             area: Area { at: size, size },
             rows: 0,
             large: false,
+            stacked: false,
             aside: false,
             loose_in: None,
             width: 0.0,

@@ -271,12 +271,14 @@ impl Pen<'_> {
         if self.seat.large {
             y = top + 14.0;
             label += if fact.durable { self.showing.lang.pick(" · on disk", " · 已存盘") } else { "" };
+        } else if self.seat.stacked {
+            (x, y) = (left.max(whole.at.x - plain.width(&label) / 2.0), top + 9.0);
         } else if !label.is_empty() && disk + plain.width(&label) + all > right - left + 0.5 {
             self.drawn.svg.cut.push(core::mem::take(&mut label));
         }
         let svg = &mut self.drawn.svg;
         svg.open("fact");
-        if fact.durable && (self.seat.large || disk + all - GAP <= right - left) {
+        if fact.durable && !self.seat.stacked && (self.seat.large || disk + all - GAP <= right - left) {
             let middle = at(x + self.letters / 2.0, y);
             svg.pictogram("fact__disk", strokes(Pictogram::Disk), middle, self.letters);
             x += disk;
@@ -288,6 +290,8 @@ impl Pen<'_> {
         let grows = |piece: &Piece| matches!(piece, Piece::Timer(_) | Piece::Cells(..) | Piece::Dots(_));
         if self.seat.large {
             (x, y) = (left, top + 38.0);
+        } else if self.seat.stacked {
+            (x, y) = (left.max(whole.at.x - (all - GAP) / 2.0), top + 27.0);
         } else if !fact.label.is_empty() && !fact.value.iter().any(grows) {
             x = x.max(right - all + GAP);
         }

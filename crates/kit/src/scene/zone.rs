@@ -33,12 +33,20 @@ pub struct Spot {
     pub rows: u8,
     /// Whether a fact has two lines, and larger letters.
     pub large: bool,
+    pub(crate) stacked: bool,
 }
 
 impl Spot {
     /// Plates with so many facts between two corners: left, top, right, bottom.
     pub const fn new([left, top, right, bottom]: [f64; 4], width_px: f64, rows: u8) -> Self {
-        Self { from: Point { x: left, y: top }, to: Point { x: right, y: bottom }, width_px, rows, large: false }
+        Self {
+            from: Point { x: left, y: top },
+            to: Point { x: right, y: bottom },
+            width_px,
+            rows,
+            large: false,
+            stacked: false,
+        }
     }
 
     /// Dots between two corners, for a crowd; also the place of a backdrop.
@@ -49,6 +57,11 @@ impl Spot {
     /// The same with large plates, for a stage of up to four.
     pub const fn large(self) -> Self {
         Self { large: true, ..self }
+    }
+
+    /// The same with each value below its label, so that five plates have room side by side on a phone.
+    pub const fn stacked(self) -> Self {
+        Self { stacked: true, ..self }
     }
 }
 

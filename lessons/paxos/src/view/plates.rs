@@ -42,18 +42,16 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
         ],
     };
     zones.push(line(&clients, at([0.0, 0.46, 0.4, 0.46], 150.0, 1), at([0.0, 0.4, 0.5, 0.4], 70.0, 0)));
-    // On a phone more than three stand in two rows.
-    let (first, wide_px, tall_px, [end, begin], inset) = match acceptors.len() {
-        ..=3 => (acceptors.len(), 220.0, 117.0, [1.0, 1.0], 0.0),
-        4..=5 => (3, 180.0, 117.0, [0.5, 0.75], 0.25),
-        _ => (4, 132.0, 86.0, [0.5, 0.667], 0.17),
-    };
-    let (front, back) = acceptors.split_at(first);
-    let y = if back.is_empty() { 0.9 } else { 0.71 };
-    zones.extend([
-        line(front, at([0.0, 0.92, end, 0.92], wide_px, 3), at([0.0, y, 1.0, y], tall_px, 1)),
-        line(back, at([begin, 0.92, 1.0, 0.92], wide_px, 3), at([inset, 1.0, 1.0 - inset, 1.0], tall_px, 1)),
-    ]);
+    let (wide, tall) = ([0.0, 0.92, 1.0, 0.92], [0.0, 1.0, 1.0, 1.0]);
+    match acceptors.len() {
+        ..=3 => zones.push(line(&acceptors, at(wide, 220.0, 3), at([0.0, 0.9, 1.0, 0.9], 117.0, 2))),
+        4..=5 => zones.push(line(&acceptors, at(wide, 180.0, 3), at(tall, 68.0, 2).stacked())),
+        // On a phone they stand in two rows.
+        _ => zones.extend([
+            line(&acceptors[..4], at([0.0, 0.92, 0.5, 0.92], 132.0, 3), at([0.0, 0.66, 1.0, 0.66], 86.0, 1)),
+            line(&acceptors[4..], at([0.667, 0.92, 1.0, 0.92], 132.0, 3), at([0.17, 1.0, 0.83, 1.0], 86.0, 1)),
+        ]),
+    }
     zones
 }
 
@@ -134,7 +132,9 @@ pub fn facts(paxos: &Paxos, roles: Roles, slot: &Slot<Paxos>, machine: Option<&M
     if let Some(vote) = vote {
         let label = lang.pick("in ballot", "接受时的编号");
         let ballot = Fact::words("in", label, vote.ballot.to_string()).on_disk();
-        facts.extend([voted, ballot, promised]);
+        // A plate with room for one fact shows the vote, and one with room for two shows the promise too.
+        let has_one_row = roles.proposer || paxos.acceptors().count() > 5;
+        facts.extend(if has_one_row { [voted, ballot, promised] } else { [promised, voted, ballot] });
     } else if roles.acceptor {
         facts.extend([promised, voted]);
     }

@@ -37,8 +37,8 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
     let mut zones = match servers {
         5 => vec![
             ring(Form::Line, ids(0, 1), [0.5, 0.0, 0.5, 0.0], [0.5, 0.0, 0.5, 0.0]),
-            ring(Form::Line, ids(1, 3), [1.0, side, 0.83, 1.0], [1.0, 0.43, 1.0, 1.0]),
-            ring(Form::Line, ids(3, 5), [0.17, 1.0, 0.0, side], [0.0, 1.0, 0.0, 0.43]),
+            ring(Form::Line, ids(1, 3), [1.0, side, 0.83, 1.0], [1.0, 0.46, 1.0, 1.0]),
+            ring(Form::Line, ids(3, 5), [0.17, 1.0, 0.0, side], [0.0, 1.0, 0.0, 0.46]),
         ],
         _ => vec![ring(Form::Ring, ids(0, servers), [0.05, 0.0, 0.95, 1.0], [0.0, 0.0, 1.0, 1.0])],
     };

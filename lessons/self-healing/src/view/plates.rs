@@ -128,7 +128,7 @@ fn health(world: &System, id: NodeId, child: &Child, lang: Lang) -> Option<Fact>
     let history = &kubelet(world)?.probes[id.index()].history;
     let value = match history.last()? {
         Outcome::Ready => Piece::Good(say!(lang, "passed", "通过")),
-        Outcome::Unready => Piece::Words(say!(lang, "alive, unready", "存活但未就绪")),
+        Outcome::Unready => Piece::Words(say!(lang, "live, unready", "存活但未就绪")),
         Outcome::Missed => {
             let misses = history.iter().rev().take_while(|it| **it == Outcome::Missed);
             // The kubelet keeps only five results.

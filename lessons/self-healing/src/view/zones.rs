@@ -52,18 +52,16 @@ pub fn zones(healing: &Healing, lang: Lang) -> Vec<Zone> {
     }
 }
 
-/// The story is about the first worker, so on a phone only that one has facts.
 fn workers(count: u16, lang: Lang) -> Vec<Zone> {
-    let from = |first| (first..count).map(NodeId);
-    let row = |left, width, rows| Spot::new([left, 1.0, 1.0, 1.0], width, rows);
+    let all = (0..count).map(NodeId);
+    let row = |width, rows| Spot::new([0.0, 1.0, 1.0, 1.0], width, rows);
+    // On a phone the row reaches into the margins, since "live, unready" needs this width.
+    let across = Spot::new([-0.042, 1.0, 1.042, 1.0], 93.0, 2).stacked();
     match count {
-        ..NAMED_MAX => vec![
-            alone(FIRST, (0.0, 1.0, 210.0, 2), (0.0, 1.0, 150.0, 2)),
-            Zone::new(Form::Line, from(1), row(0.34, 210.0, 2), row(0.54, 64.0, 0)),
-        ],
-        NAMED_MAX => vec![Zone::new(Form::Line, from(0), row(0.0, 180.0, 2), row(0.0, 66.0, 0))],
+        ..NAMED_MAX => vec![Zone::new(Form::Line, all, row(210.0, 2), across)],
+        NAMED_MAX => vec![Zone::new(Form::Line, all, row(180.0, 2), row(66.0, 0))],
         _ => vec![
-            Zone::new(Form::Grid, from(0), Spot::dots([0.05, 0.8, 0.95, 0.97]), Spot::dots([0.03, 0.72, 0.97, 0.97]))
+            Zone::new(Form::Grid, all, Spot::dots([0.05, 0.8, 0.95, 0.97]), Spot::dots([0.03, 0.72, 0.97, 0.97]))
                 .captioned(lang.pick("Workers", "工作进程")),
         ],
     }
