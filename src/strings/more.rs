@@ -14,12 +14,6 @@ tables! {
     duplication: "Duplication", "重复率";
     reordering: "Reordering", "乱序率";
     every_link: "Every link", "所有链路";
-    partition_title: "Partition the network", "划分网络";
-    partition_group: "Group {0}", "分组 {0}";
-    partition_apply: "Cut between the groups", "切断各组之间的链路";
-    partition_halves: "Majority and minority", "多数与少数";
-    partition_thirds: "Three groups", "三组";
-    isolate_role: "Cut off {0}", "隔离{0}";
     pause_role: "Pause {0}", "暂停{0}";
     schedule_every: "Every", "每隔";
     schedule_times: "Times (0: no limit)", "次数（0 表示不限）";

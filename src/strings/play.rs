@@ -8,36 +8,28 @@ tables! {
 
     // The tools
     tools: "Tools", "工具";
-    look: "Look", "查看";
-    look_hint: "Press a node, a link or a message for its menu.", "按下节点、链路或消息，打开它的菜单。";
     crash: "Crash", "崩溃";
     crash_hint: "Press a node to crash it, or to restart it.", "按下节点，让它崩溃或重启。";
-    freeze: "Pause", "暂停";
-    freeze_hint: "Press a node to pause it, or to resume it.", "按下节点，让它暂停或恢复。";
     cut: "Cut", "切断";
-    cut_hint: "Press a link to cut it both ways, or drag across several. To cut one way, press it with Look.",
-        "按下链路将它双向切断，或划过多条链路。要单向切断，请用“查看”按下它。";
+    cut_hint: "Press a link to cut it, or draw round some nodes and confirm.", "按下链路将它切断，或把要隔离的节点圈起来，再确认。";
     drop: "Drop", "丢弃";
     delay: "Delay", "推迟";
-    copy: "Duplicate", "复制";
-    lie: "Lie", "说谎";
-    lie_hint: "Press a node to choose its lie, or to make it honest again.", "按下节点，选择它怎样说谎，或让它恢复诚实。";
-    catch_hint: "Messages wait halfway. Press one, or a link's end for the next one there.",
-        "消息会在半路等待。按下一条消息；按下链路的一端，则作用于那里的下一条消息。";
+    catch_hint: "Messages wait halfway for 3 s. Press one, or a link's end for the next one there.",
+        "消息会在半路等 3 秒。按下一条消息；按下链路的一端，则作用于那里的下一条消息。";
+    put_down: "Press the tool again to put it down.", "再按一次这个工具，即可放下它。";
     drop_next: "drop the next", "丢弃下一条";
     delay_next: "delay the next", "推迟下一条";
     copy_next: "duplicate the next", "复制下一条";
-    more: "More", "更多";
 
     // The tab
     title: "Break something", "制造一个故障";
-    intro: "This run is yours. Choose a tool, and use it on the stage. This page then says what followed, by comparing the run with a copy in which you did nothing.",
-        "这次运行由你做主。选一个工具，用在舞台上。页面会把这次运行与一份没有这个操作的副本作比较，告诉你随后发生了什么。";
+    intro: "This run is yours. Press a node, a link or a message, and choose what happens to it. This page then says what followed, by comparing the run with a copy in which you did nothing.",
+        "这次运行由你做主。按下节点、链路或消息，再选择要对它做什么。页面会把这次运行与一份没有这个操作的副本作比较，告诉你随后发生了什么。";
     followed: "What followed", "随后发生的事";
     after: "Then: {0}", "随后：{0}";
     at_once: "at once", "立即";
     go_to: "Go to this moment", "回到这一刻";
-    idle: "Nothing more happens by itself. Send a request, use a tool, or repair a fault.", "现在不会自行发生任何事。请发一个请求、使用工具，或修复故障。";
+    idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";
     still_true: "Still true:", "仍然成立：";
     broken: "Broken guarantee:", "保证被打破：";
     because: "That is because {0}", "这是因为{0}";
@@ -53,6 +45,7 @@ tables! {
     done: "done", "已完成";
     all_suggestions: "All suggestions", "全部建议";
     unsettled: "Not settled yet", "尚无结果";
+    run_to_see: "Press Run to see how it ends", "按“运行”，看看结果如何";
     side_at: "{0}, at {1}", "{0}（{1} 时）";
     same_acts: "Same acts: {0}", "同样的操作：{0}";
     watch: "Watch", "观看";
@@ -72,7 +65,9 @@ tables! {
 
     // Why the clock stands
     your_move: "Your move", "等你操作";
+    act_or_skip: "Act or skip", "操作或快进";
     on_hold: "On hold", "等你选择";
+    press_run: "Press Run", "请按“运行”";
     all_quiet: "All is quiet", "一切平静";
     violation: "Violation", "出现违反";
     limit_reached: "At the limit", "已达上限";
@@ -81,14 +76,13 @@ tables! {
     // Speed
     reading: "Normal", "正常";
     fast: "Fast", "快速";
-    skip: "Skip ahead", "快进";
+    fastest: "Fastest", "最快";
+    skip: "Skip", "快进";
+    skip_hint: "Skip to the next change of the goal, the outcome or the next event", "快进到条件变化、得出结果或下一个事件";
 
     // Tasks
-    skip_to_change: "Skip to the next change", "快进到条件变化";
-    skip_to_event: "Skip to the next event", "快进到下一个事件";
     no_change: "No condition changed in {0}. It may take more time, or an act of yours.", "过了 {0}，没有条件发生变化。可能还需要时间，也可能需要你先做点什么。";
     no_change_due: "No condition will change by itself for now. It takes an act of yours.", "眼下不会有条件自行变化，需要你先做点什么。";
-    other_requests: "All requests", "全部请求";
     make_current: "Work on this task", "做这个任务";
     all_tasks: "All tasks", "全部任务";
     task_text: "What to do", "任务说明";

@@ -78,7 +78,7 @@ const STORIES = [{ lang: 'en', theme: 'light' }, { ...PHONE, lang: 'zh', theme: 
 
 const story = Object.fromEntries(
   STORIES.map((skin) => [
-    `a card, the panels of the bar and the dock, and a replay, ${skin.lang}, ${skin.theme}`,
+    `a card, the panels of the bar, and a replay, ${skin.lang}, ${skin.theme}`,
     async (visits) => {
       const lesson = await visits.visit({ ...AT_START, ...skin, path: '#/lesson/retry', clock: true });
       const { page } = lesson;
@@ -90,7 +90,7 @@ const story = Object.fromEntries(
         await lesson.skipTo('[data-role=run][data-playing=false]');
       }
       await check(lesson, 'at a card');
-      for (const role of skin.touch ? ['picker', 'menu'] : ['picker', 'menu', 'break']) {
+      for (const role of ['picker', 'menu']) {
         const panel = await lesson.unfold(role);
         await check(lesson, role);
         await page.keyboard.press('Escape');
@@ -127,8 +127,8 @@ export default {
   async 'the dialogs'(visits) {
     const lesson = await visits.visit(INSPECTING);
     await lesson.toLeader();
-    for (const name of ['Share', 'Help', 'Partition…', 'Every link…', 'Schedule…', 'Request…', 'List…']) {
-      await lesson.press(name);
+    for (const name of ['Share', 'Help', 'Every link…', 'Schedule…']) {
+      await (name.endsWith('…') ? lesson.onNetwork(name) : lesson.press(name));
       await lesson.page.locator('dialog[open]').waitFor();
       await check(lesson, name);
       await lesson.page.keyboard.press('Escape');

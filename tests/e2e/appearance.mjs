@@ -148,7 +148,7 @@ export default {
     assert.ok((await smallest(page)) >= 19, `${await smallest(page)} px`);
   },
 
-  async 'embedded, there is the stage with its tools and one button, a caption, and the way to the same moment'(visits) {
+  async 'embedded, there is the stage with its tools and two buttons, a caption, and the way to the same moment'(visits) {
     const lesson = await visits.visit(AT_START);
     await lesson.toLeader();
     const { embed } = await lesson.share();
@@ -158,7 +158,7 @@ export default {
       const framed = await visits.visit({ path: source.slice(source.indexOf('#')), width, height });
       const { page } = framed;
       assert.equal((await framed.status()).digest, (await lesson.status()).digest);
-      assert.equal(await page.locator('button:not(.tools *)').count(), 1);
+      assert.equal(await page.locator('button:not(.tools *)').count(), 2);
       assert.ok((await smallest(page)) >= letters_px, `${await smallest(page)} px in ${width}`);
       await framed.thing('node-0').press('Enter');
       const menu = await page.locator('.menu').boundingBox();

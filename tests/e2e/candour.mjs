@@ -54,8 +54,7 @@ export default {
     await lesson.tab('Story').click();
     await lesson.tab('Tasks').click();
     assert.equal(await page.locator('.task:visible').count(), 1);
-    await lesson.press('Request…');
-    assert.ok((await page.locator('dialog[open]').boundingBox()).x >= 360);
+    assert.ok((await (await lesson.tray()).boundingBox()).x >= 360);
     assert.ok(await lesson.inView(`${current} > h2`));
   },
 

@@ -139,9 +139,7 @@ async function crashAndWork(lesson) {
   assert.match(await page.innerText('[data-role=caused] h2'), /^You crashed /);
   assert.equal(await page.getAttribute('#tab-play', 'aria-selected'), 'true');
   assert.match(await page.locator('[data-role=caused] li').first().innerText(), /\w+ \w+/);
-  for (const part of ['.transport__play', '[data-role=request]']) {
-    if ((await page.locator(part).count()) > 0) assert.ok(await lesson.inView(part), part);
-  }
+  for (const part of ['.transport__play', '[data-role=act]']) assert.ok(await lesson.inView(part), part);
   await lesson.show('tasks');
   await lesson.fastest();
   await page.$eval('[data-role=run]', ({ dataset }) => dataset.playing === 'true' || document.querySelector('.transport__play').click());

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING } from './browser.mjs';
+import { KEEP_CUTS } from './lesson.mjs';
 
 /** Chooses a number of servers in the set-up, and begins anew with it. */
 async function withServers(lesson, count) {
@@ -20,23 +21,14 @@ async function links(lesson) {
 }
 
 export default {
-  async 'nine servers are parted 3-3-3 in one act, and nobody leads'(visits) {
+  async 'nine servers are parted 3-3-3 by two partitions, and nobody leads'(visits) {
     const lesson = await visits.visit(AT_START);
     await withServers(lesson, 9);
     await lesson.takeOver();
-    await lesson.press('Partition…');
-    const dialog = lesson.page.locator('dialog[open]');
-    await dialog.getByRole('button', { name: 'Three groups' }).click();
-    for (const [group, first] of [['A', 1], ['B', 4], ['C', 7]]) {
-      for (let server = first; server < first + 3; server++) {
-        const choice = dialog.getByRole('radio', { name: `S${server}: Group ${group}` });
-        assert.ok(await choice.isChecked(), `S${server} is in ${group}`);
-      }
-    }
     const { step } = await lesson.status();
-    await dialog.getByRole('button', { name: 'Cut between the groups' }).click();
-    await dialog.waitFor({ state: 'detached' });
+    await lesson.partition('S1', 'S2', 'S3');
     assert.equal((await lesson.status()).step, step + 1, 'one act');
+    await lesson.partition('S4', 'S5', 'S6', KEEP_CUTS);
     const state = await links(lesson);
     const between = (a, b) => state[`S${a} and S${b}`];
     for (let a = 1; a <= 9; a++) {
@@ -50,7 +42,7 @@ export default {
     await lesson.until({ step_min: step + 300 });
     await lesson.pause();
     assert.equal(await lesson.leader(), null, 'three of nine elect nobody');
-    await lesson.press('Heal all');
+    await lesson.onNetwork('Heal all');
     await lesson.play();
     await lesson.untilOtherLeader(null);
     await lesson.pause();
@@ -97,7 +89,7 @@ export default {
     for (let k = 0; k < 6; k++) await lesson.page.keyboard.press('ArrowRight');
     await lesson.takeOver();
     await lesson.thing('node-2').press('Enter');
-    await (await lesson.offer(/^election timeout/)).click();
+    await lesson.page.locator('.menu__quick').getByRole('button', { name: 'Time out now' }).click();
     const state = await lesson.state();
     assert.equal(state.S3.role, 'candidate');
     await lesson.tab('Events').click();
@@ -122,24 +114,24 @@ export default {
     assert.equal(Number(state[leader.name].currentTerm), 0);
   },
 
-  async 'what can not be done says why and does nothing'(visits) {
+  async 'what can not be done is in no menu; in the tray it says why and does nothing'(visits) {
     const lesson = await visits.visit(AT_START);
     const leader = await lesson.toLeader();
     const before = await lesson.status();
     await lesson.thing(leader.id).press('Enter');
-    const restart = await lesson.offer(/^Restart with a wiped disk/);
-    assert.match(await restart.innerText(), /already running/);
-    await restart.click({ force: true });
+    assert.equal(await (await lesson.offer(/^Restart/)).count(), 0);
     await lesson.page.keyboard.press('Escape');
+    const restart = (await lesson.tray()).getByRole('button', { name: 'Restart all', disabled: true });
+    assert.match(await restart.getAttribute('title'), /\w+ \w+/);
+    await restart.click({ force: true });
     assert.deepEqual(await lesson.status(), before);
   },
 
   async 'a client writes, a majority stores it, and it is committed'(visits) {
     const lesson = await visits.visit(INSPECTING);
     await lesson.toLeader();
-    await lesson.press('Request…');
-    await lesson.page.locator('dialog[open] button[type=submit], dialog[open] li button').first().click();
-    await lesson.page.locator('dialog').waitFor({ state: 'detached' });
+    await (await lesson.tray()).locator('[data-role=request]').first().click();
+    await lesson.closeTray();
     await lesson.play();
     await lesson.page.locator('.cell--solid').first().waitFor();
     await lesson.pause();
@@ -166,9 +158,10 @@ export default {
 
   async 'the leader can be crashed every so often by a schedule'(visits) {
     const lesson = await visits.visit(AT_START);
-    await lesson.press('Schedule…');
+    await lesson.onNetwork('Schedule…');
     await lesson.page.locator('dialog[open] button[type=submit]').click();
     await lesson.page.locator('dialog').waitFor({ state: 'detached' });
+    await lesson.closeTray();
     await lesson.play();
     await lesson.page.locator('.timeline .mark--fault').first().waitFor({ state: 'attached' });
     // It is down for a moment only, so every frame is looked at.

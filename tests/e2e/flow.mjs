@@ -52,8 +52,8 @@ export default {
 
   async 'the speed is said in words, and as the time that passes in a second'(visits) {
     for (const [lang, paces, spoken] of [
-      ['en', ['Normal', 'Fast', 'Skip ahead'], /^1 s here is [\d.]+ m?s in the system$/],
-      ['zh', ['正常', '快速', '快进'], /^现实中的 1 秒是系统中的 [\d.]+ m?s$/],
+      ['en', ['Normal', 'Fast', 'Fastest'], /^1 s here is [\d.]+ m?s in the system$/],
+      ['zh', ['正常', '快速', '最快'], /^现实中的 1 秒是系统中的 [\d.]+ m?s$/],
     ]) {
       const lesson = await visits.visit({ ...AT_START, lang });
       const speed = (await lesson.unfold('menu')).locator('.transport__speed');

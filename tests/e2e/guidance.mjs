@@ -133,7 +133,7 @@ export default {
     await lesson.skip(2_000);
     assert.equal((await lesson.status()).playing, true);
     assert.equal(await page.locator('.check-row[data-id=progress]').getAttribute('class'), 'check-row');
-    await lesson.press('Restart all');
+    await lesson.onNetwork('Restart all');
     await lesson.thing('node-5').press('Enter');
     await page.locator('.menu__group button').first().click();
     await lesson.skipTo('.check-row--good[data-id=progress]');

@@ -272,12 +272,11 @@ export default {
     const test = async () => {
       const lesson = await visits.visit({ ...FIRST, path: 'raft/', before });
       const { page } = lesson;
-      for (const part of ['[data-role=run]', '[data-role=inside]', '[data-role=break]']) await page.locator(part).hover();
+      for (const part of ['[data-role=run]', '[data-role=inside]', '[data-role=act]']) await page.locator(part).hover();
       await page.waitForLoadState('networkidle');
       const code = asked.filter((path) => /\.(js|wasm)$/.test(path)).map((path) => path.replace(/-\w{8}/, ''));
       assert.deepEqual(code.sort(), ['/netsplit-web.js', '/netsplit-web_bg.wasm', '/raft.wasm', '/shared.wasm']);
-      await page.locator('[data-role=break] > button').click();
-      await page.getByRole('toolbar').waitFor();
+      await lesson.tray();
       await page.evaluate(() => (location.hash = '#/'));
       await page.locator('[data-role=offline] button').click();
       await page.getByText('Everything is saved').waitFor({ timeout: SAVING_MS });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING } from './browser.mjs';
-import { Lesson, addStyle } from './lesson.mjs';
+import { ACT, Lesson, TRAY, addStyle } from './lesson.mjs';
 import { tagged } from './tags.mjs';
 
 /** More stops than any page has; past these, Tab is trapped or lost. */
@@ -54,11 +54,11 @@ async function stops(page) {
   throw new Error(`Tab was still on its way after ${STOPS_MAX} stops.`);
 }
 
-/** Opens a panel of the bar or the dock, and presses one of its buttons. Gives the name of the panel's own button. */
-async function choose(lesson, role, name, press = (it) => it.press('Enter')) {
+/** Opens a panel of the bar, and presses one of its buttons. Gives the name of the panel's own button. */
+async function choose(lesson, role, name) {
   const opener = lesson.page.locator(`[data-role=${role}] > button`);
-  await press(opener);
-  await press(lesson.page.locator(`[data-role=${role}]`).getByRole('button', { name, exact: true }));
+  await opener.press('Enter');
+  await lesson.page.locator(`[data-role=${role}]`).getByRole('button', { name, exact: true }).press('Enter');
   return (await opener.getAttribute('aria-label')) ?? opener.textContent();
 }
 
@@ -150,25 +150,6 @@ export default {
     assert.equal(await lesson.tab('Measure').getAttribute('aria-selected'), 'true');
   },
 
-  async 'the tools that break something are one stop of Tab'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await lesson.toLeader();
-    const { step } = await lesson.status();
-    await lesson.button('Break something').press('Enter');
-    const buttons = lesson.page.locator('.faults button');
-    const last = (await buttons.count()) - 1;
-    const place = () => buttons.evaluateAll((all) => all.indexOf(document.activeElement));
-    for (const [key, wanted] of [
-      ['Tab', 0], ['ArrowRight', 1], ['ArrowLeft', 0], ['ArrowUp', last], ['ArrowDown', 0], ['End', last], ['Home', 0], ['ArrowDown', 1],
-      ['Shift+Tab', -1], ['Tab', 1], ['Tab', -1],
-    ]) {
-      await lesson.page.keyboard.press(key);
-      assert.equal(await place(), wanted, key);
-    }
-    await buttons.first().waitFor({ state: 'hidden' });
-    assert.equal((await lesson.status()).step, step, 'the arrows are their own');
-  },
-
   async 'the focus outlives an answer, a violation and the panel of partitions'(visits) {
     const lost = [];
     for (const [how, press] of [['by key', (it) => it.press('Enter')], ['by pointer', (it) => it.click()]]) {
@@ -181,14 +162,19 @@ export default {
       const lesson = await visits.visit({ ...AT_START, clock: true });
       const { page } = lesson;
       await lesson.takeOver();
-      await choose(lesson, 'break', 'Partition…', press);
-      await press(lesson.button('Majority and minority'));
-      await press(lesson.button('Cut between the groups'));
+      const inTray = (name) => page.locator(TRAY).getByRole('button', { name });
+      await press(page.locator(ACT));
+      await press(inTray('Partition…'));
+      await page.getByRole('checkbox', { name: 'S1' }).press('Space');
+      await press(lesson.button('Cut off S1'));
       await look(lesson, 'dialog', 'after a partition was cut');
-      await choose(lesson, 'break', 'Heal all', press);
+      await page.locator('.stage .split').waitFor({ state: 'attached' });
+      await press(inTray('Heal all'));
       await look(lesson, '.split', 'after the links were healed');
       await lesson.toLeader();
-      await choose(lesson, 'break', 'Crash the leader', press);
+      await press(inTray('Crash the leader'));
+      await press(page.locator(ACT));
+      await look(lesson, TRAY, 'after the tray was closed');
       await press(page.locator('[data-role=guess] summary'));
       await press(page.locator('.predict__options button').first());
       await look(lesson, '.predict__options button:enabled', 'after a guess');
@@ -233,27 +219,17 @@ export default {
 
   async 'panels take the focus and give it back, and leave the page to be used'(visits) {
     const lesson = await visits.visit();
-    for (const name of ['Partition…', 'Every link…', 'Schedule…', 'Request…', 'List…']) {
-      const opener = await choose(lesson, 'break', name);
+    await lesson.page.locator(ACT).press('Enter');
+    for (const name of ['Every link…', 'Schedule…', 'Partition…']) {
+      await lesson.button(name).press('Enter');
       const panel = lesson.page.locator('dialog[open]');
       await panel.locator(':focus').waitFor();
       await lesson.thing('node-0').focus();
       assert.equal((await lesson.focused()).pick, 'node-0', `${name} lets the stage be used`);
       await lesson.page.keyboard.press('Escape');
       await panel.waitFor({ state: 'detached' });
-      assert.equal((await lesson.focused()).name, opener);
+      assert.equal((await lesson.focused()).name, name);
     }
-  },
-
-  async 'a partition without a pointer'(visits) {
-    const lesson = await visits.visit();
-    await choose(lesson, 'break', 'Partition…');
-    await lesson.page.getByRole('button', { name: 'Majority and minority' }).press('Enter');
-    await lesson.page.getByRole('radio', { name: 'S1: Group B' }).focus();
-    await lesson.page.keyboard.press('Space');
-    await lesson.page.keyboard.press('Enter');
-    await lesson.page.locator('dialog').waitFor({ state: 'detached' });
-    await lesson.page.locator('.stage .split').waitFor({ state: 'attached' });
   },
 
   async 'every stop of Tab can be seen, and Tab comes round'(visits) {

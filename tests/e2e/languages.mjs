@@ -83,14 +83,15 @@ export default {
       // Reading gives the English names of two mechanisms, inside Chinese sentences.
       assert.deepEqual(await english(page), section === 'more' ? ['read index', 'Read index', 'CheckQuorum'] : [], section);
     }
-    for (const role of ['picker', 'menu', 'break']) {
+    for (const role of ['picker', 'menu']) {
       await lesson.unfold(role);
       assert.deepEqual(await english(page), [], role);
       await page.keyboard.press('Escape');
     }
-    const doors = page.locator('.faults [aria-haspopup=dialog]');
+    const doors = (await lesson.tray()).locator('[aria-haspopup=dialog]');
+    assert.deepEqual(await english(page), [], 'the tray');
     for (let door = 0; door < (await doors.count()); door++) {
-      await lesson.using(doors.nth(door), (it) => it.click());
+      await doors.nth(door).click();
       await page.locator('dialog[open]').waitFor();
       assert.deepEqual(await english(page), [], await doors.nth(door).textContent());
       await page.keyboard.press('Escape');

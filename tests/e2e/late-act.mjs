@@ -32,7 +32,7 @@ for (const id of process.argv.length > 2 ? process.argv.slice(2) : LESSONS.map((
     return Number(step) >= steps || playing === 'false';
   };
   await lesson.page.evaluate(`fastForward(() => (${isLate})(${STEPS}), 200_000)`);
-  await lesson.page.locator('.lesson__controls .transport__pace').selectOption({ index: 0 });
+  await lesson.pace({ index: 0 });
   rows[id] = { step: (await lesson.status()).step, ...(await lesson.page.evaluate(crashAndWatch)) };
   await lesson.context.close();
 }

@@ -28,7 +28,6 @@ async function storiesInPicker(lesson) {
   return stories;
 }
 
-const node = (page, name) => page.locator(`[data-pick^=node-][aria-label*="${name}"]`).first();
 const told = (page, hasText) => page.locator('[data-role=caused]', { hasText }).waitFor();
 
 export default {
@@ -79,13 +78,6 @@ export default {
     await page.locator('[href*="story=figure-8"]').waitFor();
   },
 
-  async 'a Raft server times out from the first row of its menu'(visits) {
-    const lesson = await inPlay(visits, 'raft');
-    await node(lesson.page, 'follower').press('Enter');
-    await lesson.page.locator('.menu__quick').getByRole('button', { name: 'Time out now' }).click();
-    await told(lesson.page, /election timeout/);
-  },
-
   async 'a node joins the ring from its own menu'(visits) {
     const lesson = await inPlay(visits, 'consistent-hashing');
     await lesson.thing('node-3').press('Enter');
@@ -95,22 +87,20 @@ export default {
     await told(lesson.page, /S4 into the ring/);
   },
 
-  async 'the tool Lie offers the lies, and ends one with a press; a story without lies has no such tool'(visits) {
+  async "a node's menu offers its lies and their end; a story without lies offers none"(visits) {
     const lesson = await inPlay(visits, 'voting?story=generals');
     const { page } = lesson;
-    await page.locator('[data-tool=lie]').click();
-    await lesson.thing('node-1').click();
-    await (await lesson.offer(/others to retreat/)).click();
-    await told(page, /others to retreat/);
-    await lesson.thing('node-1').click();
-    await page.locator('[data-tool=look]').click();
     await lesson.menu('node-1', /others to retreat/);
-    await lesson.menu('node-1', 'Be honest');
+    await told(page, /others to retreat/);
+    await lesson.menu('node-1', 'be honest again');
 
-    await page.locator('[data-tool=lie]').click();
-    await (await storiesInPicker(lesson)).nth(1).click();
-    await page.locator('[data-tool=look][aria-pressed=true]').waitFor();
-    assert.equal(await page.locator('[data-tool=lie]').count(), 0);
+    for (const hasLies of [true, false]) {
+      if (!hasLies) await (await storiesInPicker(lesson)).nth(1).click();
+      await lesson.loaded();
+      await lesson.thing('node-1').press('Enter');
+      assert.equal(/Make it misbehave/.test(await page.textContent('.menu')), hasLies);
+      await page.keyboard.press('Escape');
+    }
   },
 
   async "a laptop's strip has a lane for every acceptor"(visits) {

@@ -4,6 +4,13 @@
 /** What is there once the app has taken the place of the page that the build made. */
 export const APP = 'body:not(:has(> #boot)) main:not(.boot)';
 
+export const ACT = '[data-role=act]';
+export const TRAY = '[data-role=tray]';
+export const SIDES = '[data-role=sides]';
+/** Options of a partition. */
+export const SPARE_CLIENTS = 'Clients reach both sides';
+export const KEEP_CUTS = 'Keep present cuts';
+
 const RUN = '[data-role=run]';
 /** The longest that one press of Continue may play. */
 const SKIP_MS_MAX = 35_000;
@@ -152,7 +159,7 @@ export class Lesson {
     return this.page.locator(`[data-pick="${pick}"]`);
   }
 
-  /** Opens the `menu` or the `picker` of the bar, or `break` of the dock or the tools, unless it is open. Gives its panel. */
+  /** Opens the `menu` or the `picker` of the bar, unless it is open. Gives its panel. */
   async unfold(role) {
     const button = this.page.locator(`[data-role=${role}] > button`);
     if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
@@ -172,7 +179,7 @@ export class Lesson {
     });
   }
 
-  /** Clicks the button of this name: one in sight, or else one in a panel of the bar or the dock. */
+  /** Clicks the button of this name: one in sight, or else one in a panel of the bar. */
   async press(name) {
     const all = this.page.getByRole('button', { name, exact: typeof name === 'string', includeHidden: true });
     await all.first().waitFor({ state: 'attached' });
@@ -188,6 +195,11 @@ export class Lesson {
     // A phone's bar has room for only some of the tabs.
     if ((await tab.isVisible()) && (await this.inView(`#tab-${part}`))) await tab.click();
     else await (await this.unfold('picker')).locator('.picker__parts').getByText(await tab.textContent()).click();
+    if (section === 'build') {
+      await this.loaded();
+      const folded = this.page.locator('[data-role=all-tasks]:not([open]) > summary');
+      if (await folded.isVisible()) await folded.click();
+    }
     if (part !== section) await this.page.locator(`[data-section=${section}]`).click();
     if (section === 'more') await this.page.locator('[data-role=reading][aria-busy=false]').waitFor();
   }
@@ -196,14 +208,18 @@ export class Lesson {
   async takeOver() {
     const isStory = await this.page.evaluate(async () => {
       if (!document.querySelector('.lesson:not(.lesson--free, .lesson--alive, .lesson--embed) .story-column')) return false;
-      // The tool Look, and then Pause if that set the run playing. No frame comes between them, unless the machine is busy.
+      // The key L, and then Pause if that set the run playing. No frame comes between them, unless the machine is busy.
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'l', bubbles: true, cancelable: true }));
       for (let turn = 0; turn < 40; turn++) await null;
       while (!document.querySelector('.lesson--free')) await globalThis.pending.nextTask();
       if (document.querySelector('[data-role=run]').dataset.playing === 'true') document.querySelector('.transport__play').click();
       return true;
     });
-    if (isStory) await this.page.locator('.tools').waitFor();
+    if (!isStory) return;
+    await this.page.locator('.tools').waitFor({ state: 'attached' });
+    // A render that was broken off may show only now that the run plays.
+    await this.rendered();
+    await this.pause();
   }
 
   /** Switches questions off, so that a run plays through. */
@@ -306,7 +322,7 @@ export class Lesson {
     });
   }
 
-  /** Opens the menu of a thing by keyboard, and presses one of its buttons, be it among the usual ones or not. A story is taken over first. */
+  /** Opens the menu of a thing by keyboard, and presses one of its buttons. A story is taken over first. */
   async menu(pick, name) {
     await this.takeOver();
     await this.thing(pick).press('Enter');
@@ -314,13 +330,71 @@ export class Lesson {
     await this.page.locator('.menu').waitFor({ state: 'detached' });
   }
 
-  /** A button of the open menu, which is asked for more when the usual ones lack it. */
+  /** A button of the open menu. */
   async offer(name) {
     const menu = this.page.locator('.menu');
     await menu.waitFor();
-    const button = menu.getByRole('button', { name, exact: typeof name === 'string' });
-    if ((await button.count()) === 0) await menu.getByRole('button', { name: 'More', exact: true }).click();
-    return button;
+    return menu.getByRole('button', { name, exact: typeof name === 'string' });
+  }
+
+  /** Opens the tray unless it is open, and gives it. A phone turns to `requests`, `messages`, `nodes` or `network`. */
+  async tray(list) {
+    const [button, tray] = [this.page.locator(ACT), this.page.locator(TRAY)];
+    if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+    await tray.waitFor();
+    await this.rendered();
+    const tab = tray.locator(`[data-tab=${list}]`);
+    if (list && (await tab.isVisible())) await tab.click();
+    return tray;
+  }
+
+  async closeTray() {
+    await this.page.click(ACT);
+    await this.page.locator(TRAY).waitFor({ state: 'detached' });
+  }
+
+  /** Sends the tray's first request, and closes the tray. */
+  async request() {
+    await (await this.tray('requests')).locator('[data-role=request]').first().click();
+    await this.closeTray();
+  }
+
+  /** Presses a button in the tray's row Network. The tray is closed afterwards, unless the button opens a panel. */
+  async onNetwork(name) {
+    await (await this.tray('network')).getByRole('button', { name, exact: true }).click();
+    if (name.endsWith('…')) await this.page.locator('dialog[open]').waitFor();
+    else await this.closeTray();
+  }
+
+  /** Ticks nodes and options in the open chooser of a partition. */
+  async tick(...names) {
+    for (const name of names) await this.page.locator(SIDES).getByRole('checkbox', { name, exact: true }).check();
+  }
+
+  /** Confirms the partition that is being chosen. */
+  async confirmSides() {
+    await this.page.click(`${SIDES} [type=submit]`);
+    await this.page.locator(SIDES).waitFor({ state: 'detached' });
+  }
+
+  /** Makes a partition through the tray, with these nodes and options ticked. */
+  async partition(...names) {
+    await this.onNetwork('Partition…');
+    await this.tick(...names);
+    await this.confirmSides();
+    await this.closeTray();
+  }
+
+  /** Cuts a node off through its menu, with these options ticked. */
+  async cutOff(pick, ...options) {
+    await this.menu(pick, 'Cut off…');
+    await this.tick(...options);
+    await this.confirmSides();
+  }
+
+  /** Chooses one of the named speeds in the bar's menu. */
+  pace(option) {
+    return this.using(this.page.locator('.more__pace select'), (it) => it.selectOption(option));
   }
 
   /** What the share dialog says: address, embed code, digest. It is closed again. */

@@ -14,7 +14,7 @@ function overflow(page) {
 }
 
 /** What is too small to be touched, of what is shown and matches the selector. */
-function tooSmall(page, selector) {
+export function tooSmall(page, selector) {
   return page.locator(selector).evaluateAll(
     (elements, least) =>
       elements
@@ -80,7 +80,7 @@ export default {
     await read('.check-row', '.story__onward');
     await lesson.show('tasks');
     await read('.task', '.stage', '.transport__play');
-    assert.ok(await lesson.inView('[data-role=break] > button'), 'faults are at hand');
+    assert.ok(await lesson.inView('[data-role=act]'), 'faults are at hand');
     const column = await page.locator('.lesson__story').boundingBox();
     assert.ok(column.height >= PHONE.height * 0.3, `they leave ${column.height} px to read`);
   },
@@ -128,9 +128,8 @@ export default {
   async 'main controls are large enough'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, ...PHONE });
     await lesson.toLeader();
-    const controls = '.bar button, .bar a:not(.skip), .lesson__controls button, .tools button, .story__drive button, .tabs__tab, .timeline__track, [data-pick="node-0"]';
-    for (const role of ['picker', 'menu', 'break']) {
-      if (role === 'break') await lesson.takeOver();
+    const controls = '.bar button, .bar a:not(.skip), .lesson__controls button, .story__drive button, .tabs__tab, .timeline__track, [data-pick="node-0"]';
+    for (const role of ['picker', 'menu']) {
       await lesson.unfold(role);
       assert.deepEqual(await tooSmall(lesson.page, controls), [], role);
       await lesson.page.keyboard.press('Escape');
@@ -161,13 +160,12 @@ export default {
   async 'a partition by dialog fits the screen'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, ...PHONE });
     await lesson.show('play');
-    await lesson.page.locator('[data-role=tools]').tap();
-    await (await lesson.unfold('break')).getByRole('button', { name: 'Partition…' }).tap();
+    await lesson.onNetwork('Partition…');
     const dialog = lesson.page.locator('dialog[open]');
     const area = await dialog.boundingBox();
     assert.ok(area.x >= 0 && area.x + area.width <= PHONE.width, 'not beyond the sides');
-    await dialog.getByRole('button', { name: 'Majority and minority' }).tap();
-    await dialog.getByRole('button', { name: 'Cut between the groups' }).tap();
+    for (const node of ['node-3', 'node-4']) await lesson.thing(node).tap();
+    await dialog.getByRole('button', { name: 'Cut off S4, S5' }).tap();
     await lesson.page.locator('.stage .split').waitFor({ state: 'attached' });
     assert.ok((await overflow(lesson.page)) <= 0);
   },

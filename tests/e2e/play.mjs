@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
+import { ACT, KEEP_CUTS } from './lesson.mjs';
 import { letters } from './letters.mjs';
 
 const CAUSED = '[data-role=caused]';
@@ -12,7 +13,7 @@ const TOLD = `${CAUSED} .caused__told`;
 const WORDED = '.message:not(.message--periodic, .message--lost) [data-pick]';
 /** The longest that a consequence may take to be told. */
 const TOLD_MS = 5_000;
-const KEYS = { crash: 'k', cut: 'x', drop: 'r', delay: 'w', copy: 'o' };
+const KEYS = { crash: 'k', cut: 'x', drop: 'r', delay: 'w' };
 
 /** Runs in the page: a place on the screen where a pointer meets the thing with this `data-pick`. */
 function placeOf(pick) {
@@ -38,7 +39,8 @@ function pointer(screen, pressAt) {
 }
 
 const MOUSE = pointer(LAPTOP, (page, [x, y]) => page.mouse.click(x, y));
-const TOUCH = pointer(PHONE, (page, [x, y]) => page.touchscreen.tap(x, y));
+/** A tablet, since a phone has no row of tools. */
+const TOUCH = pointer({ width: 1024, height: 768, touch: true }, (page, [x, y]) => page.touchscreen.tap(x, y));
 const KEYBOARD = {
   screen: LAPTOP,
   choose: (page, tool) => page.keyboard.press(KEYS[tool]),
@@ -57,7 +59,7 @@ async function open(visits, options) {
 async function inPlay(visits, options) {
   const lesson = await open(visits, { alive: true, ...options });
   await lesson.page.keyboard.press('l');
-  await lesson.page.locator('.tools').waitFor();
+  await lesson.page.locator('.tools').waitFor({ state: 'attached' });
   await lesson.skip(100);
   return lesson;
 }
@@ -100,7 +102,6 @@ async function usesEachTool(visits, hand) {
     ['cut', () => 'link-0-1', /^You cut .*S1.*S2/],
     ['drop', message, /^You (dropped|lost) /],
     ['delay', message, /^You delayed /],
-    ['copy', message, /^You (copied|duplicated) /],
   ]) {
     await hand.choose(page, tool);
     await page.locator(`[data-tool=${tool}][aria-pressed=true]`).waitFor();
@@ -117,6 +118,8 @@ async function usesEachTool(visits, hand) {
     assert.doesNotMatch(await title(page), words);
   }
   assert.deepEqual(unpinned, []);
+  await hand.choose(page, 'delay');
+  await page.locator('[data-tool][aria-pressed=true]').waitFor({ state: 'detached' });
 }
 
 async function catches(visits, hand) {
@@ -140,7 +143,7 @@ async function catches(visits, hand) {
 function tooSmall(page) {
   return page.evaluate(() => {
     const shown = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
-    const targets = shown('.tools button, .lesson__controls :is(button, select), .play :is(button:not(.btn--link), summary), .climax button, .tabs__tab, .remedy')
+    const targets = shown('.lesson__controls :is(button, select), .play :is(button:not(.btn--link), summary), .climax button, .tabs__tab, .remedy')
       .filter((it) => Math.min(it.getBoundingClientRect().width, it.getBoundingClientRect().height) < 43.5);
     const hasText = (it) => [...it.childNodes].some((node) => node instanceof Text && node.data.trim());
     const texts = shown('body *:not(.stage *)').filter((it) => hasText(it) && parseFloat(getComputedStyle(it).fontSize) < 12.99);
@@ -158,7 +161,7 @@ export default {
     await page.locator('.task').first().waitFor();
     assert.equal((await lesson.status()).now_us, 0, 'the task has a fresh run');
     await lesson.menu('node-0', 'Crash');
-    await page.locator('.lesson__controls .transport__pace').selectOption('Fast');
+    await lesson.pace('Fast');
     await page.locator('.transport__play').click();
     await lesson.skipTo('[data-role=crowned]');
     // A clicker's Continue, too, leaves the story out of it.
@@ -243,6 +246,7 @@ export default {
     await page.mouse.down();
     await page.mouse.move(x + width / 2 + 20, y + height - 4, { steps: 3 });
     await page.mouse.up();
+    await lesson.confirmSides();
     assert.match(await title(page), /^You cut /);
     await page.locator('.split').waitFor({ state: 'attached' });
     await lesson.skip(1_000);
@@ -289,15 +293,13 @@ export default {
     await page.click('.transport__play');
     await lesson.skipTo('[data-role=crowned]');
     await task.locator('[data-role=conditions] [data-met=false]', { hasText: /S\d still/ }).waitFor();
-    assert.equal(await task.locator('[data-role=skip]').count(), 0);
-    await lesson.press('Partition…');
-    await lesson.button('Three groups').click();
-    await lesson.button('Cut between the groups').click();
+    await lesson.partition('S1', 'S2');
+    await lesson.partition('S3', 'S4', KEEP_CUTS);
     // Cut off, a leader goes on believing that it leads.
     const { id } = await lesson.leader();
     for (const act of ['Crash', 'Restart']) await lesson.menu(id, act);
     await lesson.skip(200);
-    await task.locator('[data-role=skip]').click();
+    await page.click('[data-role=skip]');
     await lesson.skipTo('.task--solved[data-id=no-leader]', 2_000);
   },
 
@@ -317,7 +319,7 @@ export default {
     await page.keyboard.press('x');
     await page.locator('.links [data-pick]').first().press('Enter');
     await page.evaluate(() => globalThis.holdFrames());
-    await task.locator('[data-role=to-change]').click();
+    await page.click('[data-role=skip]');
     // At reading speed the suspicion is several seconds away.
     await lesson.skip(1_000);
     await task.locator('[data-met=true]').waitFor();
@@ -342,10 +344,11 @@ export default {
     assert.deepEqual(await lesson.status(), before);
   },
 
-  async 'a phone keeps Pause, the tools and the request at hand, and all is large enough'(visits) {
+  async 'a phone keeps Stop, the tray and the ways back at hand, and all is large enough'(visits) {
     const lesson = await inPlay(visits, PHONE);
     const { page } = lesson;
-    await crash(lesson, (await lesson.leader()).id);
+    assert.equal(await page.locator('.tools').isVisible(), false);
+    await lesson.menu((await lesson.leader()).id, 'Crash');
     await lesson.skipTo(`${CAUSED} li + li`);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     assert.deepEqual(await findings(page), []);
@@ -354,7 +357,7 @@ export default {
     for (const [section, end] of [['play', '.play__told > *'], ['tasks', '.task']]) {
       await lesson.show(section);
       await page.locator(end).last().scrollIntoViewIfNeeded();
-      for (const part of ['.transport__play', '[data-tool=look]', '[data-tool=copy]', '[data-role=break] > button', '[data-role=request]']) {
+      for (const part of ['.transport__play', ACT, '[data-role=skip]', '[data-role=undo]', '[data-role=start-again]']) {
         assert.ok(await lesson.inView(part), `${section}: ${part}`);
       }
     }

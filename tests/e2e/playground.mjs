@@ -256,7 +256,7 @@ export default {
 
   async "a learner who breaks something keeps that run, and a replica that is cut off keeps its client"(visits) {
     const lesson = await open(visits, '#/lesson/counters');
-    await lesson.menu('node-0', /^Cut off/);
+    await lesson.cutOff('node-0');
     assert.match(await lesson.page.innerText('[data-role=caused] h2'), /^You cut R1 and C1 off/);
     await lesson.page.locator('[data-role=to-playground]').click();
     await lesson.page.locator(NEXT).waitFor();

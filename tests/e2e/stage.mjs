@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { KEEP_CUTS, SPARE_CLIENTS } from './lesson.mjs';
 
 /** Remembers which parts of the stage change in a way that can be seen. */
 function watch(page) {
@@ -95,11 +96,9 @@ export default {
     await page.locator('[data-role=crowned] .crown').waitFor();
     await ask(lesson);
     while ((await page.locator('.cell--solid').count()) === 0) await lesson.next();
-    await lesson.press('Partition…');
-    await page.getByRole('button', { name: 'Majority and minority' }).click();
-    await page.getByRole('button', { name: 'Cut between the groups' }).click();
+    await lesson.partition('S4', 'S5', SPARE_CLIENTS);
     await page.locator('.split').waitFor({ state: 'attached' });
-    await lesson.press('Heal all');
+    await lesson.onNetwork('Heal all');
     await page.locator('.split').waitFor({ state: 'detached' });
     const message = page.locator('.messages [data-pick]').first();
     await lesson.menu(await message.getAttribute('data-pick'), 'Drop');
@@ -154,60 +153,51 @@ export default {
       const { page } = lesson;
       if (screen.touch) await lesson.takeOver();
       const before = await page.locator('.stage').boundingBox();
-      for (const name of ['Partition…', 'Every link…', 'Schedule…', 'Request…', 'List…']) {
-        await lesson.press(name);
-        await page.locator('dialog[open]').waitFor();
+      await (await lesson.tray('nodes')).locator('[data-thing=node-0]').focus();
+      await page.locator('.node--open').waitFor();
+      await coversNothing(page, '.tray', '.stage');
+      for (const name of ['Partition…', 'Every link…', 'Schedule…']) {
+        await lesson.onNetwork(name);
         await coversNothing(page, 'dialog[open]', '.stage');
         assert.deepEqual(await page.locator('.stage').boundingBox(), before, `${name} does not move the stage`);
-        if (name === 'List…') {
-          await page.locator('dialog li button').first().focus();
-          await page.locator('.node--open').waitFor();
-        }
         await page.keyboard.press('Escape');
         await page.locator('dialog').waitFor({ state: 'detached' });
       }
     }
   },
 
-  async 'a line across the stage parts the network, clients and all'(visits) {
+  async 'a line across the stage parts the network, clients and all; a partition with one way open replaces it'(visits) {
     const lesson = await visits.visit(AT_START);
     const { page } = lesson;
-    await lesson.press('Partition…');
+    await lesson.onNetwork('Partition…');
     const { x, y, width, height } = await page.locator('.stage').boundingBox();
     await page.mouse.move(x + width / 2 + 20, y + 4);
     await page.mouse.down();
     await page.mouse.move(x + width / 2 + 20, y + height - 4, { steps: 5 });
     await page.mouse.up();
+    await lesson.confirmSides();
     await page.locator('.split').waitFor({ state: 'attached' });
     assert.equal(await page.locator('dialog').count(), 0, 'the panel is done');
     const cut = await page.locator('.link--cut').evaluateAll((all) => all.map((it) => it.getAttribute('aria-label')));
     assert.ok(cut.some((name) => /S2 and C1/.test(name)), `the client is cut off too: ${cut}`);
-  },
-
-  async 'a partition can leave one way open'(visits) {
-    const lesson = await visits.visit();
-    const { page } = lesson;
-    await lesson.press('Partition…');
-    await page.getByRole('button', { name: 'Majority and minority' }).click();
-    await page.getByRole('checkbox', { name: /One way/ }).check();
-    await page.locator('.groups button[type=submit]').click();
+    await lesson.partition('S4', 'S5', SPARE_CLIENTS, /One way/);
     // Three servers on one side, two on the other.
     await page.waitForFunction(() => document.querySelectorAll('.link--half').length === 6);
+    assert.equal(await page.locator('.link--cut:not(.link--half)').count(), 0);
   },
 
   async 'the line of a partition runs through no node, be it a client'(visits) {
     // The plates are at their sides at once, and do not glide there.
     const lesson = await visits.visit({ ...AT_START, calm: true });
     const { page } = lesson;
-    for (const groups of ['Majority and minority', 'Three groups']) {
-      await lesson.press('Partition…');
-      await lesson.button(groups).click();
+    for (const groups of [['S4', 'S5', SPARE_CLIENTS], ['S3', SPARE_CLIENTS, KEEP_CUTS]]) {
+      await lesson.onNetwork('Partition…');
+      await lesson.tick(...groups);
       await page.locator('.split--meant').waitFor({ state: 'attached' });
       assert.deepEqual(await runsThrough(page, '.split--meant'), [], `${groups}, while they are chosen`);
-      await lesson.button('Cut between the groups').click();
+      await lesson.confirmSides();
       await page.locator('.split').waitFor({ state: 'attached' });
-      assert.deepEqual(await runsThrough(page, '.split'), [], groups);
-      await lesson.press('Heal all');
+      assert.deepEqual(await runsThrough(page, '.split'), [], String(groups));
     }
   },
 

@@ -160,6 +160,8 @@ export default {
       await next.click();
       await inView('.predict h2');
       assert.equal(await page.locator(CARD).isVisible(), false, 'it takes the place of the card');
+      assert.equal(await page.locator('.notes .pin:visible').count(), 0, 'whose numbers go with it');
+      assert.equal(await next.innerText(), 'Skip the question');
       await page.locator('.predict__options button').last().click();
       await inView('.predict [role=status] p');
       await page.locator('.predict__go').click();
@@ -183,7 +185,7 @@ export default {
     const lesson = await visits.visit({ ...AT_START, clock: true });
     await lesson.unasked();
     await lesson.toLeader();
-    await lesson.press('Crash the leader');
+    await lesson.onNetwork('Crash the leader');
     await lesson.page.waitForFunction(() => document.querySelector('.story__step')?.dataset.story === 'crash');
     assert.equal(await lesson.onward(), 'reelect');
   },
@@ -218,7 +220,7 @@ export default {
       await lesson.until({ playing: false });
     }
     await lesson.show('tasks');
-    const pace = page.locator('.lesson__controls .transport__pace');
+    const pace = (await lesson.unfold('menu')).locator('.transport__pace');
     await pace.click();
     await page.keyboard.press('Escape');
     await pace.selectOption({ index: 2 });

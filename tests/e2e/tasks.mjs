@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
+import { SPARE_CLIENTS } from './lesson.mjs';
 
 const TASK = '.task--asked';
 const RESTS = '[data-role=run][data-playing=false]';
@@ -14,7 +15,7 @@ async function met(lesson) {
 }
 
 async function skipToChange(lesson) {
-  await lesson.page.click('[data-role=to-change]');
+  await lesson.page.click('[data-role=skip]');
   await lesson.rendered();
   await lesson.skipTo(RESTS);
   return met(lesson);
@@ -33,7 +34,7 @@ export default {
     await lesson.show('tasks');
     await page.click('[data-id=failed-but-charged] [data-role=make-current]');
     await page.evaluate(() => globalThis.holdFrames());
-    await page.click('[data-role=request]');
+    await lesson.request();
     assert.deepEqual(await skipToChange(lesson), [true, false]);
     const there = await lesson.status();
     await page.click('[data-tool=drop]');
@@ -43,7 +44,7 @@ export default {
     assert.deepEqual(await met(lesson), [false, false]);
     await lesson.press('Step');
     assert.deepEqual(await skipToChange(lesson), [false, false]);
-    await page.click(`${TASK} [data-role=undo]`);
+    await page.click('[data-role=undo]');
     await lesson.until({ digest: there.digest });
 
     await page.reload();
@@ -56,9 +57,9 @@ export default {
     await lesson.until({ digest: there.digest });
     assert.equal(await page.getAttribute(TASK, 'data-id'), 'failed-but-charged');
     await turnTo(lesson, 'recognised');
-    await page.click('[data-role=request]');
-    await page.click(`${TASK} [data-role=undo]`);
-    await page.locator(`${TASK} [data-role=undo][aria-disabled=true]`).waitFor();
+    await lesson.request();
+    await page.click('[data-role=undo]');
+    await page.locator('[data-role=undo][aria-disabled=true]').waitFor();
   },
 
   async "Raft's hint works as it is written"(visits) {
@@ -67,13 +68,14 @@ export default {
     await page.click('.transport__play');
     await lesson.skipTo('[data-role=crowned]');
     await lesson.skip(3_000);
-    await lesson.menu((await lesson.leader()).id, 'Cut off from servers');
-    await page.click('[data-role=request]');
+    await lesson.cutOff((await lesson.leader()).id, SPARE_CLIENTS);
+    await lesson.request();
     assert.deepEqual(await skipToChange(lesson), [true, false, true]);
-    await page.click(`${TASK} [data-role=start-again]`);
+    await page.click('[data-role=start-again]');
     await lesson.until({ now_us: 0 });
-    await page.click('[data-role=requests]');
-    await page.locator('.picks', { hasText: 'read x' }).waitFor();
+    await (await lesson.tray()).getByRole('button', { name: 'read x' }).waitFor();
+    assert.equal(await page.isVisible('[data-section=build]'), false, 'Build is behind All tasks');
+    await lesson.show('build');
   },
 
   async 'a task waits for its first act through a menu, offers every request at once, and the dock says why it stands'(visits) {
@@ -84,7 +86,7 @@ export default {
     await page.locator('.task', { hasText: 'Outlast a pause' }).locator('[data-role=make-current]').click();
     await says('Your move');
     await page.locator('.node', { hasText: 'Kubelet' }).locator('[data-pick]').first().press('Enter');
-    await page.locator('.menu', { hasText: /threshold 5/i }).waitFor();
+    await (await lesson.offer(/threshold 5/i)).waitFor();
     await page.keyboard.press('Escape');
     await lesson.skip(500);
     await lesson.until({ now_us: 0, playing: false });
@@ -100,15 +102,14 @@ export default {
   async 'the controls that a task speaks of are in view'(visits) {
     const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/locks?task=break-reads', clock: true });
     const { page } = lesson;
-    await page.click('[data-tool=pause]');
-    await lesson.thing('node-1').click();
+    await lesson.menu('node-1', 'Pause');
     await page.locator('.node--paused').waitFor();
     await turnTo(lesson, 'two-believe');
-    await page.locator('[data-tool=pause]').waitFor({ state: 'detached' });
     await lesson.thing('node-2').click();
-    await page.locator('.menu__heading', { hasText: 'Its clock' }).waitFor();
+    assert.ok(await lesson.inView('.menu .amount:has-text("Clock rate")'));
     await lesson.follow('#/lesson/redundancy?task=break-room');
-    await page.locator('[data-role=second-request]', { hasText: 'cut power' }).waitFor();
+    await lesson.tray();
+    assert.ok(await lesson.inView('.tray [data-role=request]:has-text("cut power")'));
   },
 
   async 'a phone keeps the goal in view, and names every message that can be dropped'(visits) {
@@ -121,11 +122,12 @@ export default {
     assert.ok(await lesson.inView(`${TASK} [data-role=conditions]`));
     await page.tap(`${TASK} .task__hint summary`);
     await page.evaluate(() => globalThis.holdFrames());
-    await page.tap('[data-tool=drop]');
-    await page.tap('[data-role=request]');
+    await (await lesson.tray('requests')).locator('[data-role=request]').first().tap();
+    await page.tap('.transport__play');
+    await lesson.skipTo('.message');
+    const named = (await lesson.tray('messages')).getByRole('button', { name: /\w.*, \w+→\w+$/ });
+    assert.deepEqual([await named.count(), await page.locator('.message').count()], [2, 2]);
     await lesson.skip(1_500);
-    const named = await page.locator('.message').evaluateAll((all) => all.map((it) => it.querySelector('.message__words') !== null));
-    assert.deepEqual(named, [true, true]);
     for (const part of [`${TASK} [data-role=conditions]`, '[data-role=caused] li:last-child']) assert.ok(await lesson.inView(part), part);
   },
 };

@@ -129,7 +129,7 @@ const told = {
     await lesson.show('tasks');
     await page.locator('.task[data-id=charged-twice] .task__fit button').click();
     await page.locator('.task--asked[data-id=charged-twice]').waitFor();
-    await page.locator('[data-role=request].btn--primary').click();
+    await lesson.request();
     await lesson.until({ playing: true });
     await page.locator('[data-tool=drop]').click();
     const reply = '[data-pick^=message][aria-label*="→ C1"]';

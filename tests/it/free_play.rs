@@ -405,3 +405,41 @@ fn distance(node: &kit::scene::SceneNode, to: Point) -> Option<u32> {
     let inner = (node.radius - 40.0).max(0.0);
     [-inner, inner].map(|x| Point { x: node.at.x + x, ..node.at }.distance(to) as u32).into_iter().min()
 }
+
+#[test]
+fn a_write_can_be_sent_to_the_deposed_leader() {
+    let mut run = led();
+    act(&mut *run, "partition S5 | S1,S2,S3,S4");
+    wait(&mut *run, 1_000);
+    act(&mut *run, "request C1 put x 7 at S5");
+    wait(&mut *run, 100);
+    let holders = |run: &dyn Session| {
+        run.scene(Micros::ZERO, Lang::En).nodes[..5].iter().map(|it| it.glance.strip.len()).collect::<Vec<_>>()
+    };
+    assert_eq!(holders(&*run), [0, 0, 0, 0, 1]);
+    wait(&mut *run, 1_000);
+    assert_eq!(holders(&*run), [1; 5], "the client has tried the others");
+    assert!(parse("0s request C1 put x 7 at S6", &NamesOf(&*run)).is_err());
+}
+
+#[test]
+fn one_fault_on_several_messages_is_one_act() {
+    let mut run = led();
+    while run.scene(Micros::ZERO, Lang::En).messages.len() < 4 {
+        run.step();
+    }
+    for message in run.scene(Micros::ZERO, Lang::En).messages {
+        run.inject(Input::Message(message.id, MessageFault::Drop)).expect("it is on its way");
+    }
+    assert_eq!(told_after(&mut *run, 1).title, "You dropped 4 messages");
+}
+
+#[test]
+fn all_five_acceptors_show_promise_and_vote_on_a_phone() {
+    let mut run = open("paxos", &[]);
+    wait(&mut *run, 1);
+    act(&mut *run, "request P1 propose 1");
+    wait(&mut *run, 1_000);
+    let board = board(&*run, Point { x: 390.0, y: 392.0 }, true);
+    assert_eq!(["promised", "vote"].map(|label| board.words().filter(|it| *it == label).count()), [5, 5]);
+}

@@ -1,6 +1,7 @@
 //! Playgrounds, in cases whose answers are known. Each lesson's own tests play all orders of its presses.
 
-use crate::free_play::{act, assert_says, strike};
+use crate::free_play::{act, assert_says, strike, wait};
+use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::sim::{MessageFault, Micros};
 use testkit::suites::playground::Trial;
@@ -87,4 +88,13 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
     let sentences: Vec<&str> = told.consequences.iter().map(|it| &*it.sentence).collect();
     assert!(sentences.iter().all(|it| !it.contains("write")), "{sentences:?}");
     assert_says(sentences[0], &["has expired"]);
+}
+
+#[test]
+fn the_outcome_follows_a_run_that_ends_after_the_comparison() {
+    let mut trial = open("paxos", 0);
+    act(&mut *trial.run, "slow P1 50ms; request P1 propose 1");
+    assert_eq!(outcomes(&mut trial)[0], "nobody has the seat yet");
+    wait(&mut *trial.run, 5_000);
+    assert_eq!(trial.player.later_outcome(&*trial.run, Lang::En).unwrap().words, "only P1 gets the seat");
 }

@@ -62,7 +62,7 @@ const IN_UI: [&str; 10] =
 /// The loose files of `ui`. They stand above all folders, and may name each other.
 const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
 /// It may name anything, and nothing may name it.
-const UI_COMPAT: &str = "src/ui/compat.rs";
+const UI_COMPAT: &str = "src/ui/compat/";
 const UI: &str = "src/ui/";
 /// The files that name a later layer, each for the sake of a released item.
 const UPWARD: [(&str, &str); 2] = [
@@ -171,7 +171,7 @@ fn session_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
 }
 
 fn ui_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
-    if source.path == UI_COMPAT {
+    if source.path.starts_with(UI_COMPAT) {
         return Vec::new();
     }
     let may_name = |name: &str| match IN_UI.iter().position(|known| *known == name) {

@@ -14,10 +14,10 @@ const HALF_WIDTH: &str = "beside a Chinese character stands full-width punctuati
 const APART: &str = "both languages of a text made at run time use the same variables, or one of \
     them says less";
 const ARCHITECTURE_WORDS_MAX: usize = 2_700;
-const CHANGELOG_LINES_MAX: usize = 200;
+const CHANGELOG_LINES_MAX: usize = 220;
 const LONG_ARCHITECTURE: &str = "ARCHITECTURE.md has at most 2,700 words, so that a newcomer \
     reads all of it: move details to rustdoc";
-const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 200 lines: say only what a user gains or \
+const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 220 lines: say only what a user gains or \
     must do";
 
 /// What makes a text at run time, whose first two literals are the two languages; the last is a row

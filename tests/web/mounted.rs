@@ -102,10 +102,10 @@ impl Mounted {
         settle().await;
     }
 
-    /// Presses the button of *Break something* whose words begin so.
+    /// Presses the button of the tray whose words begin so.
     pub async fn break_by(&self, words: &str) {
-        self.click("[data-role=break] > button").await;
-        self.button(".dropdown__panel:not([hidden]) .faults", words).click();
+        self.click("[data-role=act]").await;
+        self.button(".tray__acts", words).click();
         settle().await;
     }
 

@@ -32,18 +32,30 @@ async fn a_click_opens_a_menu_and_a_crash_goes_into_the_script() {
 }
 
 #[wasm_bindgen_test]
-async fn what_can_not_be_done_says_why_and_does_nothing() {
+async fn a_menu_has_only_what_can_be_done_now() {
     let page = mount(raft()).await;
-    page.click("[data-pick=node-0]").await;
-    page.button(".menu", "More").click();
+    let offered = async || {
+        page.click("[data-pick=node-0]").await;
+        let words = page.find(".menu").text_content().unwrap();
+        ["Pause", "Restart with a wiped disk"].map(|act| words.contains(act))
+    };
+    assert_eq!(offered().await, [true, false]);
+    page.button(".menu", "Crash").click();
     settle().await;
-    let restart = page.button(".menu", "Restart with a wiped disk");
-    assert_eq!(restart.get_attribute("aria-disabled").as_deref(), Some("true"));
-    assert!(restart.query_selector(".menu__reason").unwrap().is_some());
-    restart.click();
-    settle().await;
-    assert!(page.inputs().is_empty());
-    assert!(page.has(".menu"));
+    assert_eq!(offered().await, [false, true]);
+}
+
+#[wasm_bindgen_test]
+async fn a_field_shows_the_present_value() {
+    let page = mount(raft()).await;
+    for (present, typed) in [("0", "70"), ("70", "0")] {
+        page.click("[data-pick=node-0]").await;
+        let field: HtmlInputElement = page.find(".amount input").unchecked_into();
+        assert_eq!(field.value(), present);
+        field.set_value(typed);
+        page.click(".amount button").await;
+    }
+    assert_eq!(page.inputs(), [70, 0].map(|ms| Input::node(NodeId(0), NodeFault::Slow(Micros::from_ms(ms)))));
 }
 
 #[wasm_bindgen_test]
@@ -54,10 +66,13 @@ async fn the_usual_acts_are_icons_and_each_has_its_cure() {
         page.button(".menu__quick", name).click();
         settle().await;
     };
-    for (fault, cure) in [("Crash", "Restart"), ("Pause", "Resume"), ("Slow", "Full speed"), ("Cut off", "Reconnect")] {
+    for (fault, cure) in [("Crash", "Restart"), ("Pause", "Resume")] {
         act(fault).await;
         act(cure).await;
     }
+    act("Cut off").await;
+    page.click(".sides [type=submit]").await;
+    act("Reconnect").await;
     act("Time out now").await;
     let one = NodeId(0);
     let others = (1..6).map(NodeId).collect();
@@ -186,10 +201,11 @@ async fn an_act_in_the_past_starts_a_branch_that_can_be_left_again() {
 }
 
 #[wasm_bindgen_test]
-async fn the_toolbar_crashes_the_leader_and_restarts_it() {
+async fn the_tray_crashes_the_leader_and_restarts_it() {
     let run = raft();
     run.borrow_mut().advance(Micros::from_s(1), 100_000);
     let page = mount(run).await;
+    page.click("[data-role=act]").await;
     page.click("[data-role=crash-role]").await;
     let crash = Input::Node(Target::Role(page.run.borrow().roles()[0].role), NodeFault::Crash);
     assert_eq!(page.inputs(), [crash]);
@@ -203,12 +219,13 @@ async fn halves_are_parted_by_a_line_on_the_stage() {
     let page = mount(raft()).await;
     assert!(!page.has(".split"));
     page.break_by("Partition").await;
-    let confirm = page.button("dialog form", "Cut between the groups");
+    let confirm = page.button("dialog form", "Cut off");
     assert!(confirm.has_attribute("disabled"), "nothing is chosen yet");
-    assert!(!page.has(".split--meant"));
-    page.button("dialog form", "Majority and minority").click();
-    settle().await;
-    assert!(page.has(".split--meant"), "the stage shows what is chosen");
+    assert!(!page.has(".split--meant[d^=M]"));
+    for node in [0, 1, 2, 2] {
+        page.click(&format!("[data-pick=node-{node}]")).await;
+    }
+    assert!(page.has(".split--meant[d^=M]") && page.inputs().is_empty(), "the stage shows what is chosen");
     confirm.click();
     settle().await;
     assert!(!page.has(".split--meant"));
@@ -216,7 +233,7 @@ async fn halves_are_parted_by_a_line_on_the_stage() {
         [Input::Partition(groups)] => groups.iter().map(Vec::len).collect::<Vec<_>>(),
         other => panic!("not one partition: {other:?}"),
     };
-    assert_eq!(groups, [3, 2]);
+    assert_eq!(groups, [2, 4]);
     assert!(page.has(".split"));
     page.click("[data-role=heal-all]").await;
     assert!(!page.has(".split"));

@@ -218,7 +218,7 @@ fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
 fn unsettled(world: &World<Ch>, lang: Lang) -> Option<Outcome> {
     Some(Outcome::neutral(match Change::of(world) {
         None => say!(lang, "the router knows no nodes", "路由器不知道任何节点"),
-        Some(change) if change.real => say!(lang, "the change still waits for a node", "变更仍在等待某个节点"),
+        Some(change) if change.real => say!(lang, "the new ring still waits for its keys", "新的环仍在等待键迁移完成"),
         Some(_) => return None,
     }))
 }

@@ -65,7 +65,8 @@ pub fn has_focus(selector: &str) -> bool {
     find(selector).is_some()
 }
 
-fn find(selector: &str) -> Option<Element> {
+/// The first element of the page that matches.
+pub fn find(selector: &str) -> Option<Element> {
     let document = web_sys::window()?.document()?;
     document.query_selector(selector).ok()?
 }

@@ -113,9 +113,9 @@ pub struct Props {
     /// The task that the reader works on.
     #[prop_or_default]
     pub task: Option<AttrValue>,
-    /// Whether the reader has an act to take back.
+    /// Whether the reader has acted on their task, or has the tray open.
     #[prop_or_default]
-    pub can_undo: bool,
+    pub is_at_work: bool,
     /// The parts of the lesson that the course includes, if it was opened from a course.
     #[prop_or_default]
     pub course: Option<Rc<Part>>,
@@ -233,7 +233,9 @@ fn save_solved(strings: &Strings, props: &Props) {
             }
         });
     }
-    for id in new {
+    // Only the last notice is seen, so that is of the reader's own task.
+    let is_own = |id: &&&str| props.task.as_deref() == Some(**id);
+    for id in new.iter().filter(|id| !is_own(id)).chain(new.iter().filter(is_own)) {
         let title = prose.title(&format!("task.{id}"));
         on.emit(Act::Notice(fill(strings.actions().task_solved_now, &[&title])));
     }

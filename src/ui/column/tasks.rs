@@ -20,7 +20,6 @@ use crate::ui::model::route::{LessonRoute, Page, is_level};
 
 use crate::ui::site::map::page_link;
 use crate::ui::site::progress;
-use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use yew::prelude::*;
 
 static OPEN_LEVEL: Text = Text::new("Open this level", "打开这一关");
@@ -144,10 +143,11 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
             <h2>{ title }{ progress::light(strings, solved) }</h2>
             if is_open && is_current {
                 // On a phone the text makes room for what followed an act.
-                <details class="task__goal" open={!(props.can_undo && is_medium("(max-width: 900px)"))}>
+                <details class="task__goal" open={!(props.is_at_work && is_medium("(max-width: 900px)"))}>
                     <summary>{ PlayStrings::of(lang).task_text }</summary>{ prose_text(goal) }
                 </details>
-                <Conditions task={id} {title} query={&props.conditions} on={&props.on_play} between={hint}>{ retries(lang, props) }</Conditions>
+                <Conditions task={id} {title} query={&props.conditions} />
+                { hint }
             } else {
                 { prose_text(goal) }{ hint }
             }
@@ -181,19 +181,5 @@ fn start(lang: Lang, props: &Props, id: &'static str, is_current: bool) -> Html 
                 { if is_current { more.task_set_up } else { PlayStrings::of(lang).make_current } }
             </button>
         </p>
-    }
-}
-
-/// The ways back from a wrong move.
-fn retries(lang: Lang, props: &Props) -> Html {
-    let strings = PlayStrings::of(lang);
-    html! {
-        <>
-            <button type="button" class="btn" data-role="undo" aria-keyshortcuts="u" aria-disabled={(!props.can_undo).to_string()}
-                onclick={props.on_play.reform(|_| PlayAct::Undo)}>{ PlaySign::Undo.icon() }{ strings.undo }</button>
-            <button type="button" class="btn" data-role="start-again" onclick={props.on.reform(|_| Act::Rerun)}>
-                { icon(Sign::Restart) }{ strings.start_again }
-            </button>
-        </>
     }
 }

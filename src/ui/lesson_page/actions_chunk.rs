@@ -18,6 +18,7 @@ use crate::ui::column::{self, Progress};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use crate::ui::stage::gestures::{GESTURES, Gestures};
+use crate::ui::stage::terms::Named;
 use crate::ui::stage::timeline::{self, Extras};
 use kit::board::Staging;
 use kit::session::Playable;
@@ -49,24 +50,29 @@ pub struct Actions {
     pub(super) narrate: fn(&mut LessonPage) -> bool,
     /// The scene with a card, and with the delays that the reader caused.
     pub(super) staging: fn(&LessonPage, &dyn Session, Micros) -> Staging,
+    /// Whether the stage shows this already. Without the chunk it is simply drawn again.
+    pub(super) is_staged: fn(&LessonPage, &Staging) -> bool,
+    /// What a word under the pointer names on the stage, and the words for a thing under the pointer.
+    pub(super) named: fn(&LessonPage) -> Named,
+    pub(super) pointed_terms: fn(&LessonPage) -> Option<String>,
     pub(super) conditions: fn(&LessonPage) -> ConditionsQuery,
     pub(super) play_panel: View,
     pub(super) tool_bar: View,
     pub(super) picker: View,
     pub(super) more: View,
-    pub(super) toolbar: View,
     pub(super) heading: View,
     pub(super) outcomes: View,
-    pub(super) other_requests: View,
+    pub(super) ways_back: View,
     pub(super) logs: View,
     pub(super) main_logs: View,
     pub(super) overlays: View,
+    pub(super) live: View,
     /// What stands in the place of the lesson, of its card column, and over that column, if anything does.
     pub(super) other_page: fn(&LessonPage, &Context<LessonPage>) -> Option<Html>,
     pub(super) other_story: fn(&LessonPage, &Context<LessonPage>) -> Option<Html>,
     pub(super) cover: fn(&LessonPage, &Context<LessonPage>, &Status) -> Option<Html>,
     pub(super) again: fn(&LessonPage) -> Html,
-    pub(super) steps: fn(&LessonPage, &Status) -> Html,
+    pub(super) clock: View,
     pub(super) tell_end: fn(&mut LessonPage, Advance),
 }
 
@@ -95,6 +101,9 @@ pub static ACTIONS: Actions = Actions {
         is_done
     },
     staging: LessonPage::staging,
+    is_staged: |page, staging| *page.data.staging == *staging,
+    named: LessonPage::named,
+    pointed_terms: LessonPage::pointed_terms,
     conditions: |page| {
         let (run, lang) = (page.run.clone(), page.lang());
         let query = move |task| run.as_ref().map_or_else(Vec::new, |run| run.borrow().conditions(task, lang));
@@ -104,18 +113,18 @@ pub static ACTIONS: Actions = Actions {
     tool_bar: |page, _| page.tool_bar(),
     picker: |page, _| page.picker(),
     more: |page, _| page.more(),
-    toolbar: |page, _| page.toolbar(),
     heading: LessonPage::heading,
     outcomes: |page, _| page.outcomes().unwrap_or_default(),
     logs: |page, _| page.logs().unwrap_or_default(),
     main_logs: |page, _| page.main_logs().unwrap_or_default(),
-    other_requests: |page, _| page.other_requests().unwrap_or_default(),
+    ways_back: LessonPage::ways_back,
     overlays: LessonPage::overlays,
+    live: |page, _| page.live_region(),
     other_page: LessonPage::other_page,
     other_story: LessonPage::story_of_sharer,
     cover: LessonPage::cover,
     again: LessonPage::again_button,
-    steps: LessonPage::steps,
+    clock: LessonPage::clock,
     tell_end: LessonPage::tell_end,
 };
 

@@ -1,33 +1,21 @@
-//! The controls round the stage: the picker and the menu in the bar, the history strip, and the dock.
+//! The controls round the stage: the picker and the menu in the bar, and the history strip.
 
-use super::actions_chunk::ACTIONS_SLOT;
 use super::inside::INSIDE_SLOT;
 use super::{Ask, LessonPage, Mode, Msg, Words};
-use crate::checks::Verdict;
-use crate::i18n::Text;
 use crate::scene::Stretch;
-use crate::session::{RequestChoice, Status};
-use crate::sim::{Input, Micros};
-use crate::strings::{PlayStrings, Strings};
+use crate::session::Status;
+use crate::sim::Micros;
+use crate::strings::Strings;
 use crate::ui::browser::chunks::{Chunk, Coming};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::column::tabs;
 use crate::ui::column::tracks::tracks_row_in;
 use crate::ui::inspector::chart::Props as Charted;
 use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::modes::TASKS_TAB;
-use crate::ui::model::standstill;
-use crate::ui::model::task_text::best_match;
-use crate::ui::stage::menus::Toolbar;
 use crate::ui::stage::timeline::Timeline;
-use crate::ui::stage::transport::{Speeds, play_button, steps, transport_more};
-use crate::ui::widgets::dropdown::Dropdown;
+use crate::ui::stage::transport::{Speeds, paces, transport_more};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
-
-static AGAIN: Text = Text::new("Show it again", "再看一遍");
-static BREAK: Text = Text::new("Break something", "制造故障");
 
 /// The strip reaches back over earlier cards as long as they add no more steps than this.
 const STEPS_SEEN_MAX: u32 = 60;
@@ -87,8 +75,9 @@ impl LessonPage {
                     <button type="button" class="btn btn--quiet" onclick={act.reform(|_| Act::TogglePlay)}>
                         { icon(sign) }{ name }
                     </button>
-                    <div data-stays="">{ self.data.status.as_ref().map(|status| self.steps(status)) }</div>
+                    <div data-stays="">{ self.data.status.as_ref().map(|status| self.steps(status, None)) }</div>
                 </div>
+                <div class="more__pace">{ self.paces() }</div>
                 { transport_more(strings, self.speeds(), act) }
                 { check("story__ask", self.story_state.questions, strings.actions().predict_ask, Act::Questions) }
                 { check("story__stops", self.story_state.stops, strings.actions().violation_stop, Act::Stops) }
@@ -96,9 +85,8 @@ impl LessonPage {
         }
     }
 
-    pub(super) fn steps(&self, status: &Status) -> Html {
-        let reason = standstill::reason(self.playback.motion, status, self.data.violation.is_some(), self.lang());
-        steps(self.lang(), status, reason.filter(|_| self.is_free()), self.speeds(), &self.links.act, &self.links.play)
+    pub(super) fn paces(&self) -> Html {
+        paces(self.lang(), self.speeds(), &self.links.act, &self.links.play)
     }
 
     fn speeds(&self) -> Speeds {
@@ -157,108 +145,6 @@ impl LessonPage {
             Some(panels) => (panels.chart)(Charted { chart: chart.clone(), window, revision }),
             None => coming.clone(),
         }))
-    }
-
-    pub(super) fn dock(&self, ctx: &Context<Self>, status: &Status) -> Html {
-        let (lang, links) = (self.lang(), &self.links);
-        let can_repeat = self.modes.shown().mode == Mode::Story && self.story_state.contrast.is_none();
-        let face = html! { <>{ icon(Sign::Fault) }<span>{ BREAK.get(lang) }</span></> };
-        // A playground may have more to do in a world that has not.
-        let next_at = status.next_at.or(self.free.due_at);
-        // Where nothing is left to happen, a request is the way on.
-        let request = if self.is_free() && self.free.playground.is_none() && status.next_at.is_none() {
-            "btn btn--primary"
-        } else {
-            "btn"
-        };
-        html! {
-            <div class="lesson__controls" onpointerenter={|_: PointerEvent| Chunk::Tools.ahead()}
-                onfocusin={|_: FocusEvent| Chunk::Tools.ahead()}>
-                { ACTIONS_SLOT.get().filter(|_| can_repeat).map(|actions| (actions.again)(self)) }
-                { play_button(Strings::of(lang), &Status { next_at, ..status.clone() }, self.is_playing(), &links.act) }
-                { ACTIONS_SLOT.get().map(|actions| (actions.steps)(self, status)) }
-                { self.request(request, Some("request")).filter(|_| !self.is_guided()) }
-                { self.after_action(ctx, |actions| actions.other_requests) }
-                if !self.is_free() {
-                    <Dropdown role="break" class="btn" {face}>{ self.unfolded(ctx, |actions| actions.toolbar) }</Dropdown>
-                }
-                { self.way_inside("btn", Some("inside")) }
-            </div>
-        }
-    }
-
-    pub(super) fn again_button(&self) -> Html {
-        let (lang, links) = (self.lang(), &self.links);
-        html! {
-            <button type="button" class="btn" data-role="again" onclick={links.ask.reform(|_| Ask::Again)}>
-                { icon(Sign::Restart) }<span>{ AGAIN.get(lang) }</span>
-            </button>
-        }
-    }
-
-    pub(super) fn toolbar(&self) -> Html {
-        let links = &self.links;
-        html! { <Toolbar facts={self.data.facts.clone()} on_inputs={&links.inputs} on_open={&links.tool} /> }
-    }
-
-    /// The lesson's main request.
-    pub(super) fn request(&self, class: &'static str, role: Option<&'static str>) -> Option<Html> {
-        let main = self.data.requests.first()?;
-        Some(self.request_button(main, main.label.get(self.lang()).to_owned(), class, role))
-    }
-
-    /// A task may need any request. The one that its text speaks of has a button, and a list has all.
-    pub(super) fn other_requests(&self) -> Option<Html> {
-        let (main, others) = self.data.requests.split_first().filter(|_| self.modes.tab() == TASKS_TAB)?;
-        let label = |it: &RequestChoice| match self.data.named.get(it.node.index()).filter(|_| it.node != main.node) {
-            Some((_, name)) => [name.as_str(), self.lang().pick(": ", "："), it.label.get(self.lang())].concat(),
-            None => it.label.get(self.lang()).to_owned(),
-        };
-        let labels: Vec<String> = others.iter().map(label).collect();
-        let second = if others.len() == 1 { Some(0) } else { best_match(self.task_text(), &labels) };
-        Some(html! {
-            <>
-                { second.map(|it| self.request_button(&others[it], labels[it].clone(), "btn", Some("second-request"))) }
-                if others.len() > 1 {
-                    <button type="button" class="btn" data-role="requests" onclick={self.links.play.reform(|_| PlayAct::Requests)}>
-                        { icon(Sign::Pending) }<span>{ PlayStrings::of(self.lang()).other_requests }</span>
-                    </button>
-                }
-            </>
-        })
-    }
-
-    fn request_button(
-        &self,
-        choice: &RequestChoice,
-        label: String,
-        class: &'static str,
-        role: Option<&'static str>,
-    ) -> Html {
-        let input = Input::Request(choice.node, choice.request.clone());
-        let press = self.links.request.reform(move |_: MouseEvent| input.clone());
-        html! {
-            <button type="button" {class} data-role={role} onclick={press}>
-                { icon(Sign::Onward) }<span class="request">{ label }</span>
-            </button>
-        }
-    }
-
-    /// The button that opens and closes the inspector. It counts the violated properties.
-    fn way_inside(&self, class: &'static str, role: Option<&'static str>) -> Html {
-        let properties = self.data.properties.iter();
-        let violated = properties.filter(|property| matches!(property.verdict, Verdict::Violated(..))).count();
-        html! {
-            <button type="button" {class} data-role={role} aria-expanded={self.panes.inside.to_string()}
-                onclick={self.links.act.reform(|_: MouseEvent| Act::Inside)}
-                onpointerenter={|_: PointerEvent| Chunk::Panels.ahead()} onfocus={|_: FocusEvent| Chunk::Panels.ahead()}>
-                { icon(Sign::Inside) }
-                <span>{ self.prefs.strings().inspector_open }</span>
-                if !self.panes.inside && violated > 0 {
-                    <span class="tabs__alarm">{ violated }</span>
-                }
-            </button>
-        }
     }
 }
 

@@ -152,6 +152,7 @@ impl LessonPage {
     }
 
     pub(super) fn drive_on(&mut self) {
+        self.panes.tray = false;
         self.end_contrast();
         let Some(run) = self.run.clone() else { return };
         if self.data.prediction.is_some() {

@@ -1,4 +1,4 @@
-//! A run embedded in a frame on another site: the stage, one button, a caption, and a link to the same moment on this
+//! A run embedded in a frame on another site: the stage, its buttons, a caption, and a link to the same moment on this
 //! site. Part of the tools chunk.
 
 use super::LessonPage;
@@ -38,7 +38,7 @@ impl LessonPage {
                     { notices(self.prefs.strings(), &self.news.notices, &self.links.dismiss) }
                 </section>
                 <div class="frame__bar">
-                    { self.one_button() }
+                    <div class="frame__buttons">{ self.one_button() }if self.is_free() { { self.tray_button() } }</div>
                     <div class="frame__caption" tabindex="0">{ self.frame_caption() }</div>
                     { self.way_here() }
                 </div>

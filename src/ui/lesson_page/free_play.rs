@@ -7,24 +7,21 @@ use super::{LessonPage, Msg, Open};
 use crate::i18n::Lang;
 use crate::scene::Vital;
 use crate::session::{Advance, PredictionView, Session, short};
-use crate::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId};
+use crate::sim::{Input, MessageFault, MessageId, Micros};
 use crate::strings::PlayStrings;
 use crate::ui::browser::animation::advance;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::deferred::Slice;
 use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::free_play_act::{Awaited, PlayAct};
 use crate::ui::model::modes::{Authorship, Event, PLAY_TAB, STORY_TAB};
 use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::{DELAY, StageTool};
-use crate::ui::model::stage_tool::{offers_lies, only_lie};
 use crate::ui::model::standstill::Motion;
-use crate::ui::model::task_text::speaks_of_pausing;
-use crate::ui::stage::menus::Tool;
 use crate::ui::stage::pick::toggled;
 use gloo_timers::callback::Timeout;
 use kit::board::{Flag, FlagKind, Marks, Remedy, Staging};
-use kit::session::playground::{Player, PlaygroundView, PromiseView, promise};
+use kit::session::playground::{Outcome, Player, PlaygroundView, PromiseView, promise};
 use kit::session::{Narration, Playable, ReadingClock, Report, Viewing, remedies};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -43,14 +40,16 @@ pub struct FreePlay {
     pub tool: StageTool,
     /// True from the choice of a tool to the next act.
     pub has_hint: bool,
+    /// True if the last act struck a message. The others then stop waiting halfway, so that its consequences come.
+    pub has_caught: bool,
     pub report: Option<Rc<Report>>,
     pub promise: Option<PromiseView>,
     pub playground: Option<PlaygroundView>,
+    /// How its shown side stands, if the run has gone on since the sides were compared.
+    pub later_outcome: Option<Outcome>,
     /// When the playground has something to do.
     pub due_at: Option<Micros>,
-    /// Whether the learner has asked for the tools that a playground folds away.
-    pub has_tools_out: bool,
-    /// The same for its further suggestions, until one is pressed.
+    /// Whether its further suggestions are unfolded, until one is pressed.
     pub has_suggestions_out: bool,
     pub marks: Rc<Marks>,
     pub flags: Rc<Vec<Flag>>,
@@ -65,14 +64,14 @@ pub struct FreePlay {
     narration: Option<Narration>,
     /// Set while the narration has more to do.
     next_slice: Option<Timeout>,
-    /// A link whose next message the tool will strike, and the last message before that.
-    armed: Option<(NodeId, NodeId, Option<MessageId>)>,
+    /// A fault that waits for its message, and the last message that was sent before.
+    armed: Option<(Awaited, Option<MessageId>)>,
 }
 
 impl FreePlay {
     /// Forgets all about the run. The tool stays chosen.
     pub fn reset(&mut self) {
-        *self = Self { tool: self.tool, has_tools_out: self.has_tools_out, ..Self::default() };
+        *self = Self { tool: self.tool, ..Self::default() };
     }
 }
 
@@ -83,13 +82,15 @@ impl LessonPage {
         match act {
             PlayAct::ReadingSpeed => self.playback.choose(None),
             PlayAct::SkipTo(at) => self.skip_to(at),
-            PlayAct::SkipToChange(task) => self.skip_to_change(task),
+            PlayAct::Skip => self.skip(ctx),
             PlayAct::StartTask(task) => {
                 self.want_words(ctx);
                 self.start_task(task);
             }
-            PlayAct::Requests => self.open(Open::Tool(Tool::Ask)),
-            PlayAct::Tool(tool) if !self.offers(tool) => {}
+            PlayAct::Tray => self.toggle_tray(),
+            PlayAct::Await(awaited) => self.await_message(awaited),
+            PlayAct::PartitionOptions(options) => self.choose_partition(|draft, _| draft.options = options),
+            PlayAct::Tool(tool) if tool == self.tool_in_hand() => self.choose_tool(StageTool::Look),
             PlayAct::Tool(tool) => self.choose_tool(tool),
             PlayAct::Undo => self.undo_skip().unwrap_or_else(|| self.undo()),
             PlayAct::Wait => self.wait(),
@@ -101,7 +102,6 @@ impl LessonPage {
             PlayAct::Suggest(place) => self.suggest(place),
             PlayAct::Side(side) => self.switch_side(side),
             PlayAct::ShowSuggestions(are_out) => self.free.has_suggestions_out = are_out,
-            PlayAct::ShowTools => (self.free.has_tools_out, self.attention.focus) = (true, Some(".tool")),
         }
     }
 
@@ -110,22 +110,51 @@ impl LessonPage {
         self.play();
     }
 
-    fn choose_tool(&mut self, tool: StageTool) {
+    fn skip(&mut self, ctx: &Context<Self>) {
+        let unsettled = self.free.playground.as_ref().filter(|view| view.outcomes.is_none());
+        if self.free.armed.is_some() {
+            // A skip would pass the message that is awaited.
+            self.play();
+        } else if let Some(horizon) = unsettled.and_then(|view| view.horizon) {
+            self.skip_to(horizon);
+        } else if self.skip_in_task().is_none() {
+            match self.free.report.as_ref().and_then(|report| report.next_at) {
+                Some(consequence) => self.skip_to(consequence),
+                None => self.act(ctx, Act::NextInteresting),
+            }
+            // There was nothing to skip to, which is no wish to stop.
+            if self.playback.motion == Motion::Stands {
+                self.playback.motion = Motion::Rests;
+            }
+        }
+    }
+
+    fn take_over(&mut self) {
         self.end_contrast();
         if !self.is_free() {
             self.change(Event::TakeOver);
         }
-        (self.free.tool, self.free.has_hint, self.free.armed) = (tool, true, None);
+    }
+
+    fn choose_tool(&mut self, tool: StageTool) {
+        self.take_over();
+        (self.free.tool, self.free.has_hint, self.free.has_caught) = (tool, true, false);
         self.close();
+        // As under a menu, the moment stays until the act. The other tools need messages to come.
+        if matches!(tool, StageTool::Crash | StageTool::Cut) {
+            self.wait();
+        }
         self.refresh();
     }
 
-    pub(super) fn offers(&self, tool: StageTool) -> bool {
-        match tool {
-            StageTool::Lie => (self.run.as_ref()).is_some_and(|run| offers_lies(&**run.borrow())),
-            StageTool::Pause => speaks_of_pausing(self.task_text()),
-            _ => true,
-        }
+    /// Waits for the next message on a link. Asked for a second time, it stops waiting.
+    fn await_message(&mut self, awaited: Awaited) {
+        self.take_over();
+        let is_armed = self.free.armed.is_some_and(|(armed, _)| armed == awaited);
+        let last = self.data.staging.scene.messages.iter().map(|message| message.id).max();
+        self.free.armed = (!is_armed).then_some((awaited, last));
+        self.close();
+        self.refresh();
     }
 
     /// The tool that a press uses now.
@@ -141,23 +170,9 @@ impl LessonPage {
             (StageTool::Crash, _, Thing::Node(_)) | (StageTool::Cut, _, Thing::Link(..)) => {
                 self.act(ctx, Act::Inject(toggled(&staging.scene, thing)));
             }
-            (StageTool::Pause, _, Thing::Node(id)) => {
-                let is_paused = staging.scene.nodes.get(id.index()).is_some_and(|it| it.vital == Vital::Paused);
-                let fault = if is_paused { NodeFault::Resume } else { NodeFault::Pause };
-                self.act(ctx, Act::Inject(vec![Input::node(id, fault)]));
-            }
-            (StageTool::Lie, _, Thing::Node(id)) => {
-                let choice = (self.run.as_ref()).and_then(|run| only_lie(&**run.borrow(), id));
-                match choice.map(|choice| Input::node(id, NodeFault::Lie(choice.lie))) {
-                    Some(input) => self.act(ctx, Act::Inject(vec![input])),
-                    None => self.open(Open::Menu(thing)),
-                }
-            }
             (_, Some(fault), Thing::Message(id)) => self.act(ctx, Act::Inject(vec![Input::Message(id, fault)])),
-            (_, Some(_), Thing::Link(a, b)) => {
-                let is_armed = self.free.armed.is_some_and(|(from, to, _)| (from, to) == (a, b));
-                self.free.armed = (!is_armed).then(|| (a, b, messages.iter().map(|message| message.id).max()));
-                self.refresh();
+            (_, Some(fault), Thing::Link(from, to)) => {
+                self.await_message(Awaited { from, to, is_one_way: false, fault })
             }
             // It has arrived since it was pressed.
             (.., Thing::Message(id)) if messages.iter().all(|message| message.id != id) => {}
@@ -225,7 +240,7 @@ impl LessonPage {
             return None;
         }
         let (frame_s, was_waiting) = (self.playback.pace.real_us(frame_ms) as f64 / 1e6, self.free.clock.is_waiting());
-        let is_catching = self.tool_in_hand().fault().is_some() && self.free.armed.is_none();
+        let is_catching = self.tool_in_hand().fault().is_some() && self.free.armed.is_none() && !self.free.has_caught;
         let player = self.modes.shown().player.as_ref().filter(|_| !is_catching);
         // A press takes the same time on every screen, however long the links are.
         let length_px = |from, to| match player {
@@ -240,11 +255,12 @@ impl LessonPage {
     }
 
     fn strike_awaited(&mut self, ctx: &Context<Self>, run: &RunCell) -> Option<()> {
-        let ((a, b, last), fault) = (self.free.armed?, self.free.tool.fault()?);
+        let (Awaited { from, to, is_one_way, fault }, last) = self.free.armed?;
         let least = if self.playback.is_reading { AWAITED_PPM } else { 0 };
         let mut messages = self.data.staging.scene.messages.iter();
         let next = messages.find(|message| {
-            let is_there = [(a, b), (b, a)].contains(&(message.from, message.to)) && Some(message.id) > last;
+            let way = (message.from, message.to);
+            let is_there = (way == (from, to) || !is_one_way && way == (to, from)) && Some(message.id) > last;
             is_there && run.borrow().on_its_way(message.id).is_some_and(|ppm| ppm >= least)
         })?;
         let input = Input::Message(next.id, fault);
@@ -322,6 +338,7 @@ impl LessonPage {
         let (report, spoken) = (report.or(explained), self.spoken_outcomes());
         let player = self.modes.shown().player.as_deref();
         self.free.playground = player.map(|player| player.view(run, lang));
+        self.free.later_outcome = player.and_then(|player| player.later_outcome(run, lang));
         self.free.due_at = player.and_then(|player| player.next_at(run));
         self.free.promise = report.as_ref().and_then(|_| promise(run, player, lang));
         let outcomes = self.spoken_outcomes();
@@ -345,23 +362,20 @@ impl LessonPage {
 
     /// Brings up to date what is marked on the stage and in the strip.
     fn refresh_marks(&mut self, run: &dyn Session) {
-        if !self.offers(self.free.tool) {
-            self.free.tool = StageTool::Look;
-        }
         let (lang, is_free) = (self.lang(), self.is_free());
         let (report, strings) = (self.free.report.as_deref(), PlayStrings::of(lang));
         let has_column = self.modes.tab() == if is_free { PLAY_TAB } else { STORY_TAB };
         let is_read = has_column && !self.panes.inside || self.panes.presenter;
         let told = report.iter().filter(|_| is_read).flat_map(|report| &report.consequences);
-        let awaited = match self.free.tool {
-            StageTool::Delay => strings.delay_next,
-            StageTool::Copy => strings.copy_next,
+        let awaited = |fault| match fault {
+            MessageFault::Delay(_) => strings.delay_next,
+            MessageFault::Duplicate => strings.copy_next,
             _ => strings.drop_next,
         };
         let marks = Marks {
             pins: told.map(|told| told.node).collect(),
             remedies: if is_free { self.remedies(run) } else { Vec::new() },
-            armed: self.free.armed.filter(|_| is_free).map(|(from, to, _)| (from, to, awaited)),
+            armed: self.free.armed.filter(|_| is_free).map(|(it, _)| (it.from, it.to, awaited(it.fault))),
         };
         super::view_data::keep(&mut self.free.marks, marks);
         let flags = report.iter().flat_map(|report| &report.flags);

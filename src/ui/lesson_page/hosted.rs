@@ -9,7 +9,6 @@ use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::act::{Act, Thing};
 
 use crate::ui::stage::violation_card::Violation;
-use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::notices::notices;
 use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
@@ -142,8 +141,8 @@ impl Hosting for Workshop {
                 if page.panes.inside { { page.inspector(ctx, status) } } else { { (self.pane)(page.strip(ctx, status)) } }
                 <div class="workshop__dock">{ page.dock(ctx, status) }</div>
                 { notices(strings, &page.news.notices, &links.dismiss) }
-                if page.panes.open.is_some() { { page.of_tools(ctx, |tools| tools.overlay, &links.close) } }
-                <Live key={page.lang().tag()} text={page.news.live.clone()} />
+                { page.overlay(ctx) }
+                { page.live_region() }
             </>
         }
     }

@@ -4,6 +4,7 @@ use super::deadline::Deadline;
 use super::panels_chunk::{PANELS, Panels};
 use super::{LessonPage, Mode};
 use crate::i18n::Lang;
+use crate::scene::Vital;
 use crate::session::Status;
 use crate::sim::Micros;
 use crate::ui::browser::chunks::Slot;
@@ -41,7 +42,7 @@ impl LessonPage {
             now: status.now,
             measured: self.panes.measured,
             nodes: shown.named.clone(),
-            down: shown.facts.down.clone(),
+            down: shown.staging.scene.nodes.iter().filter(|it| it.vital == Vital::Down).map(|it| it.id).collect(),
             properties: shown.properties.clone(),
             branches: shown.branches.clone(),
             why: self.panes.why.clone(),

@@ -1,4 +1,4 @@
-//! The keys of the lesson page: space, page up and down, left, right, `.`, `i`, `p`, `q`, `m` and `u`, those of the tools,
+//! The keys of the lesson page: space, page up and down, left, right, `.`, `i`, `p`, `q`, `m`, `t` and `u`, those of the tools,
 //! and the letters or numbers of a question's options. (`?` is the shell's.)
 
 use crate::ui::browser::focus::BY_POINTER;
@@ -75,9 +75,11 @@ fn meaning(key: &str) -> Option<Act> {
 }
 
 fn meaning_in_play(key: &str) -> Option<PlayAct> {
-    let tool = StageTool::ALL.into_iter().find(|(_, own)| *own == key);
-    let undo = (key == "u").then_some(PlayAct::Undo);
-    tool.map(|(tool, _)| PlayAct::Tool(tool)).or(undo)
+    match key {
+        "t" => Some(PlayAct::Tray),
+        "u" => Some(PlayAct::Undo),
+        _ => StageTool::ALL.into_iter().find(|(_, own)| *own == key).map(|(tool, _)| PlayAct::Tool(tool)),
+    }
 }
 
 /// True when the focused control has a use of its own for the key.

@@ -6,6 +6,7 @@ mod bookmark;
 mod contrast;
 mod controls;
 mod deadline;
+mod dock;
 mod drive;
 mod frame;
 mod free_play;
@@ -96,7 +97,7 @@ const GOOD_MS: u32 = 15_000;
 pub enum Open {
     /// The menu of a thing.
     Menu(Thing),
-    /// A dialog of the toolbar.
+    /// A panel that the tray or a menu opens.
     Tool(Tool),
     /// The share dialog.
     Share(Rc<Shared>),
@@ -122,8 +123,8 @@ pub enum Msg {
     Ask(Ask),
     /// The reader makes the lesson's main request.
     Request(Input),
-    /// A line was drawn across these links.
-    Drawn(Vec<(NodeId, NodeId)>),
+    /// These nodes are to be one side of a partition.
+    Side(Vec<NodeId>),
     /// The banner of a shared run is to go.
     CloseBanner,
     /// A notice is to go.
@@ -146,8 +147,6 @@ pub enum Msg {
     Narrate,
     /// The reader points at a thing on the stage, or at none.
     Point(Option<Thing>),
-    /// The groups that would be partitioned if the reader confirmed the selection.
-    Mean(Vec<Vec<NodeId>>),
 }
 
 /// What the reader can ask of the page itself, beside an [`Act`].
@@ -223,11 +222,10 @@ struct Links {
     act: Callback<Act>,
     play: Callback<PlayAct>,
     inputs: Callback<Vec<Input>>,
-    tool: Callback<Tool>,
     menu: Callback<Thing>,
     ask: Callback<Ask>,
     request: Callback<Input>,
-    drawn: Callback<Vec<(NodeId, NodeId)>>,
+    side: Callback<Vec<NodeId>>,
     close: Callback<()>,
     share: Callback<()>,
     link: Callback<(), Option<String>>,
@@ -235,7 +233,6 @@ struct Links {
     dismiss: Callback<u32>,
     word: Callback<Option<AttrValue>>,
     point: Callback<Option<Thing>>,
-    mean: Callback<Vec<Vec<NodeId>>>,
     /// Made when the inspector is first shown.
     queries: OnceCell<Queries>,
     lanes: Option<LanesQuery>,
@@ -327,7 +324,7 @@ impl LessonPage {
             | Msg::Open(_)
             | Msg::Ask(_)
             | Msg::Request(_)
-            | Msg::Drawn(_)
+            | Msg::Side(_)
             | Msg::NoMoreWords => {
                 self.waiting.push(msg);
                 self.answer_waiting(ctx);
@@ -372,7 +369,6 @@ impl LessonPage {
             Msg::Word(word) => self.hover.word = word,
             Msg::Point(thing) if thing == self.hover.pointed => return false,
             Msg::Point(thing) => self.hover.pointed = thing,
-            Msg::Mean(groups) => self.hover.meant = Rc::new(groups),
         }
         true
     }
@@ -437,11 +433,10 @@ impl Links {
             act: link.callback(Msg::Act),
             play: link.callback(Msg::Play),
             inputs: link.callback(|inputs| Msg::Act(Act::Inject(inputs))),
-            tool: link.callback(|tool| Msg::Open(Open::Tool(tool))),
             menu: link.callback(|thing| Msg::Act(Act::Menu(thing))),
             ask: link.callback(Msg::Ask),
             request: link.callback(Msg::Request),
-            drawn: link.callback(Msg::Drawn),
+            side: link.callback(Msg::Side),
             close: link.callback(|()| Msg::Act(Act::CloseMenus)),
             share: link.callback(|()| Msg::Act(Act::Share)),
             link: {
@@ -452,7 +447,6 @@ impl Links {
             dismiss: link.callback(Msg::Dismiss),
             word: link.callback(Msg::Word),
             point: link.callback(Msg::Point),
-            mean: link.callback(Msg::Mean),
             chart: run.clone().and_then(|run| opening::chart(run, lang)),
             lanes: run.map(|run| opening::lanes(run, lang)),
             queries: OnceCell::new(),

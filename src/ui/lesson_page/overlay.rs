@@ -1,25 +1,26 @@
-//! The page's overlays: menus, toolbar dialogs, and the share and hand-in dialogs. Part of the tools chunk.
+//! The page's overlays: menus, the tray and its panels, and the share and hand-in dialogs. Part of the tools chunk.
 
 use super::quiz::Quiz;
-use super::{LessonPage, Open, Words};
+use super::{LessonPage, Msg, Open, Words};
 use crate::session::export::export;
 use crate::session::{Session, repairs};
 use crate::sim::Input;
 use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::settings::Prefs;
-use crate::ui::browser::sheet::DEFERRED_STYLE;
+use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
+use crate::ui::model::run::{OpenedRun, RunCell};
 use crate::ui::site::hand_in::{HandIn, kept_runs};
 use crate::ui::site::help::help_dialog;
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::qr_code::code_dialog;
 use crate::ui::site::share::share_dialog;
-use crate::ui::stage::menus::{
-    LinksPanel, PartitionPanel, Popover, ScheduleDialog, Tool, ask_dialog, menu, things_dialog,
-};
+use crate::ui::stage::menus::{Acting, LinksPanel, Popover, ScheduleDialog, Tool, Tray, partition_panel};
+use crate::ui::stage::pick::tag;
 use crate::ui::stage::picture::pictures;
-use std::rc::Rc;
 use yew::prelude::*;
+
+const TRAY_STYLE: &str = include_str!("../../../static/tray.css");
 
 /// The exports of the tools chunk.
 pub struct Tools {
@@ -51,12 +52,39 @@ pub static TOOLS: Tools = Tools {
 };
 
 impl LessonPage {
-    /// Draws it.
+    /// Draws the tray, and what is open.
     pub(super) fn opened(&self) -> Html {
-        let (Some(open), Some(run)) = (&self.panes.open, &self.run) else {
+        let Some(run) = &self.run else {
             return Html::default();
         };
-        let (shown, links, lang) = (&self.data, &self.links, self.lang());
+        html! {
+            <>
+                <key="style">if self.panes.tray || self.is_choosing_partition() { <Sheet css={TRAY_STYLE} /> }</>
+                <key="tray">if self.panes.tray { <Tray acting={self.acting(run)} /> }</>
+                <key="open">{ self.panes.open.as_ref().map(|open| self.dialog(open, run)) }</>
+            </>
+        }
+    }
+
+    fn acting(&self, run: &RunCell) -> Acting {
+        let links = &self.links;
+        Acting {
+            on_menu: links.page.callback(|thing| Msg::Open(Open::Menu(thing))),
+            on_panel: links.page.callback(|tool| Msg::Open(Open::Tool(tool))),
+            on_inputs: links.inputs.clone(),
+            on_play: links.play.clone(),
+            on_side: links.side.clone(),
+            on_point: links.point.clone(),
+            on_close: links.close.clone(),
+            run: OpenedRun(run.clone()),
+            staging: self.data.staging.clone(),
+            lang: self.lang(),
+            task: self.task_text(),
+        }
+    }
+
+    fn dialog(&self, open: &Open, run: &RunCell) -> Html {
+        let (links, lang) = (&self.links, self.lang());
         match open {
             Open::Share(shared) => {
                 let shared = self.linked(shared, run);
@@ -71,47 +99,17 @@ impl LessonPage {
                 let runs = kept_runs(lesson, &solved_before(lesson), |id| id == *task);
                 html! { <HandIn {runs} on_close={&links.close} /> }
             }
-            Open::Menu(thing) => match menu(run.borrow().as_ref(), &shown.staging.scene, *thing, lang) {
-                Some(menu) => html! {
-                    <Popover menu={Rc::new(menu.put_forward(self.task_text(), lang))} {lang} on_choose={&links.inputs} on_close={&links.close} />
-                },
-                None => Html::default(),
-            },
+            Open::Menu(thing) => html! { <Popover key={tag(*thing)} acting={self.acting(run)} pick={*thing} /> },
             Open::Quiz => match self.reading.words {
                 Words::Here(prose) => html! { <Quiz {prose} {lang} on_close={&links.close} /> },
                 _ => Html::default(),
             },
-            Open::Tool(tool) => self.tool(*tool),
-        }
-    }
-
-    fn tool(&self, tool: Tool) -> Html {
-        let Some(run) = &self.run else {
-            return Html::default();
-        };
-        let run = run.borrow();
-        let (shown, links) = (&self.data, &self.links);
-        let (inputs, close) = (&links.inputs, &links.close);
-        match tool {
-            Tool::Partition => {
-                let crowned = shown.staging.scene.nodes.iter().find(|node| node.glance.crowned);
-                let role = run.roles().first().map(|role| role.label.get(self.lang()).to_owned());
-                let crowned = crowned.map(|node| node.id).zip(role);
-                html! { <PartitionPanel nodes={shown.nodes.clone()} {crowned} on_mean={&links.mean} on_inputs={inputs} on_close={close} /> }
-            }
-            Tool::Links => html! { <LinksPanel on_inputs={inputs} on_close={close} /> },
-            Tool::Schedule => html! {
-                <ScheduleDialog nodes={shown.nodes.clone()} roles={run.roles()} on_inputs={inputs} on_close={close} />
+            Open::Tool(Tool::Partition) => partition_panel(&self.acting(run), &self.panes.partition, &links.menu),
+            Open::Tool(Tool::Links) => html! { <LinksPanel on_inputs={&links.inputs} on_close={&links.close} /> },
+            Open::Tool(Tool::Schedule) => html! {
+                <ScheduleDialog nodes={self.data.nodes.clone()} roles={run.borrow().roles()} on_inputs={&links.inputs} on_close={&links.close} />
             },
-            Tool::Ask => {
-                let named = run
-                    .requests()
-                    .into_iter()
-                    .map(|choice| (crate::ui::stage::menus::model::name(&shown.staging.scene, choice.node), choice));
-                let named = named.collect::<Vec<_>>();
-                ask_dialog(self.lang(), &named, inputs, &links.point, close)
-            }
-            Tool::Things => things_dialog(self.lang(), &shown.staging.scene, &links.menu, &links.point, close),
+            Open::Tool(Tool::Ask | Tool::Things) => Html::default(),
         }
     }
 }

@@ -51,6 +51,7 @@ impl LessonPage {
     /// Shows a tab, with the run that belongs to it.
     pub(super) fn show_tab(&mut self, tab: &'static str) {
         self.panes.inside = false;
+        self.panes.tray &= tab == self.modes.tab();
         if tab == READING_TAB {
             self.before_reading();
         }

@@ -2,9 +2,12 @@
 
 use super::opening::wear_presenter;
 use super::{INSIDE, LessonPage, Open, inspector_is_kept_open};
+use crate::sim::NodeId;
 use crate::ui::browser::focus::leave_focus;
 use crate::ui::browser::{resume, storage};
+use crate::ui::model::partition::PartitionDraft;
 use crate::ui::model::standstill::Motion;
+use crate::ui::stage::menus::Tool;
 use std::rc::Rc;
 
 impl LessonPage {
@@ -14,11 +17,51 @@ impl LessonPage {
             self.end_coaching();
         }
         self.wait();
+        self.hover.meant = Rc::default();
         self.panes.open = Some(open);
+    }
+
+    /// The tray holds a clock that runs, and lets it go when it closes.
+    pub(super) fn toggle_tray(&mut self) {
+        self.panes.tray ^= true;
+        self.hover.pointed = None;
+        match (self.panes.tray, self.playback.motion) {
+            (true, Motion::Plays | Motion::Waits) => self.hold(),
+            (false, Motion::Held) => self.playback.motion = Motion::Waits,
+            _ => {}
+        }
+        self.close();
+        self.attention.focus = (!self.panes.tray).then_some("[data-role=act]");
+        self.end_coaching();
+        self.refresh();
+    }
+
+    pub(super) fn hold(&mut self) {
+        (self.free.skip, self.free.skip_to) = (None, None);
+        self.playback.stop();
+        self.playback.motion = Motion::Held;
+    }
+
+    pub(super) fn is_choosing_partition(&self) -> bool {
+        matches!(self.panes.open, Some(Open::Tool(Tool::Partition)))
+    }
+
+    /// Changes the partition that is being chosen, or a new one, and previews it.
+    pub(super) fn choose_partition(&mut self, change: impl FnOnce(&mut PartitionDraft, &[(NodeId, String, bool)])) {
+        if !self.is_choosing_partition() {
+            self.panes.partition = PartitionDraft::default();
+            self.open(Open::Tool(Tool::Partition));
+            self.end_coaching();
+        }
+        change(&mut self.panes.partition, &self.data.nodes);
+        self.hover.meant = Rc::new(self.panes.partition.sides(&self.data.nodes).into());
     }
 
     /// Closes the overlay, and resumes the run if the overlay paused it.
     pub(super) fn close(&mut self) {
+        if self.is_choosing_partition() && self.panes.tray {
+            self.attention.focus = Some("[data-of=network] > button, .tray:not(:has([data-of=network]))");
+        }
         self.panes.open = None;
         self.hover.meant = Rc::default();
         if self.playback.motion == Motion::Waits {

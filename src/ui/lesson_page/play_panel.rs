@@ -8,10 +8,9 @@ use crate::ui::browser::sheet::Sheet;
 use crate::ui::column::account::Account;
 use crate::ui::column::predict::prediction_card;
 use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::modes::TASKS_TAB;
-use crate::ui::stage::{StageTool, ToolBar};
-use crate::ui::widgets::icons::{PlaySign, Sign, icon};
+use crate::ui::stage::ToolBar;
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// How free play looks. A first visit does not wait for it.
@@ -24,7 +23,7 @@ impl LessonPage {
             <>
                 <Sheet css={STYLE} />
                 <Sheet css={PLAYGROUND_STYLE} />
-                if self.is_free() { <ToolBar tool={self.free.tool} has_hint={self.free.has_hint} tools={Vec::from_iter(StageTool::ALL.into_iter().filter(|it| self.offers(it.0)))} more={self.toolbar()} on={&self.links.play} /> }
+                if self.is_free() { <ToolBar tool={self.free.tool} has_hint={self.free.has_hint} on={&self.links.play} /> }
             </>
         }
     }
@@ -54,7 +53,7 @@ impl LessonPage {
                     { self.guess() }
                     { self.playground_button() }
                 </div>
-                { self.undo_and_repair() }
+                <div class="play__acts">{ self.repair_button() }</div>
             </div>
         }
     }
@@ -62,14 +61,14 @@ impl LessonPage {
     /// The last act and its consequences.
     pub(super) fn caused(&self) -> Option<Html> {
         let report = self.free.report.clone()?;
-        // A task has its requests in the dock. Without this button, its list is not drawn again at every step.
+        // A task has its requests in the tray. Without this button, its list is not drawn again at every step.
         let is_offered = report.ending.is_some() && self.modes.tab() != TASKS_TAB;
         let request = is_offered.then(|| self.request("btn btn--link", None)).flatten();
         Some(html! { <Account {report} {request} on={&self.links.act} on_play={&self.links.play} /> })
     }
 
     /// How things stand after an act: a promise that no longer holds, or else the latest request, or else the promise.
-    fn outcome(&self) -> Option<Html> {
+    pub(super) fn outcome(&self) -> Option<Html> {
         let request = self.free.report.as_ref()?.request.as_ref().filter(|_| !self.is_promise_in_doubt());
         let line = request.map(|words| html! { <strong>{ words }</strong> }).or_else(|| self.promise())?;
         Some(html! { <div class="outcome" data-role="outcome">{ line }</div> })
@@ -106,14 +105,6 @@ impl LessonPage {
         })
     }
 
-    pub(super) fn undo_button(&self) -> Html {
-        html! {
-            <button type="button" class="btn" data-role="undo" aria-keyshortcuts="u" onclick={self.links.play.reform(|_: MouseEvent| PlayAct::Undo)}>
-                { PlaySign::Undo.icon() }<span>{ PlayStrings::of(self.lang()).undo }</span>
-            </button>
-        }
-    }
-
     fn guess(&self) -> Option<Html> {
         let (Some((question, _)), Words::Here(prose), lang) = (&self.free.guess, self.reading.words, self.lang())
         else {
@@ -129,23 +120,19 @@ impl LessonPage {
     }
 
     pub(super) fn undo_and_repair(&self) -> Html {
-        let (strings, act) = (PlayStrings::of(self.lang()), &self.links.act);
+        html! { <div class="play__acts">if self.can_undo() { { self.undo_button() } }{ self.repair_button() }</div> }
+    }
+
+    fn repair_button(&self) -> Option<Html> {
         let remedies = &self.free.marks.remedies;
         let words = match &remedies[..] {
-            [] => None,
-            [only] => Some(only.words.clone()),
-            _ => Some(strings.repair_all.to_owned()),
+            [] => return None,
+            [only] => only.words.clone(),
+            _ => PlayStrings::of(self.lang()).repair_all.to_owned(),
         };
         let inputs: Vec<_> = remedies.iter().flat_map(|remedy| remedy.inputs.clone()).collect();
-        html! {
-            <div class="play__acts">
-                if self.free.report.as_ref().is_some_and(|report| report.is_own) { { self.undo_button() } }
-                if let Some(words) = words {
-                    <button type="button" class="btn btn--primary" data-role="repair"
-                        onclick={act.reform(move |_: MouseEvent| Act::Inject(inputs.clone()))}>{ words }</button>
-                }
-            </div>
-        }
+        let onclick = self.links.inputs.reform(move |_| inputs.clone());
+        Some(html! { <button type="button" class="btn btn--primary" data-role="repair" {onclick}>{ words }</button> })
     }
 
     /// The same in a caption, where there are no tabs: for an audience, and in a frame.

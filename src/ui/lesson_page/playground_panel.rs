@@ -8,6 +8,7 @@ use crate::strings::PlayStrings;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::modes::STORY_TAB;
 use crate::ui::model::stage_tool::StageTool;
+use crate::ui::model::standstill::Motion;
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::session::playground::{Player, PlaygroundView, SuggestionView};
 use yew::prelude::*;
@@ -19,11 +20,7 @@ impl LessonPage {
 
     /// Whether the learner keeps to a playground's suggestions, so that other controls step back.
     pub(super) fn is_guided(&self) -> bool {
-        !self.wants_tools() && self.free.playground.as_ref().is_some_and(|view| !view.has_own_acts)
-    }
-
-    fn wants_tools(&self) -> bool {
-        self.free.tool != StageTool::Look || self.free.has_tools_out
+        self.free.tool == StageTool::Look && self.free.playground.as_ref().is_some_and(|view| !view.has_own_acts)
     }
 
     pub(super) fn playground_panel(&self, is_caption: bool) -> Option<Html> {
@@ -32,8 +29,7 @@ impl LessonPage {
         let class = classes!(
             "playground",
             if is_caption { "playground--caption" } else { "playground--column" },
-            self.is_guided().then_some("playground--guided"),
-            self.wants_tools().then_some("playground--tools")
+            self.is_guided().then_some("playground--guided")
         );
         let report = self.free.report.as_ref();
         let is_told = report.is_some_and(|it| !it.title.is_empty() || !it.consequences.is_empty());
@@ -43,13 +39,13 @@ impl LessonPage {
                     <h2 class="playground__question">{ view.question.as_deref().unwrap_or(question(about, lang)) }</h2>
                     { self.suggestions(view) }
                     <div class="playground__result">
-                        if view.has_acts || view.side == 1 { { self.both_outcomes(view) } }
+                        if view.has_acts || view.side == 1 { { self.both_outcomes(view, is_caption) } }
                     </div>
                     <div class="playground__told">
                         if is_told { { self.caused() } } else { <p class="playground__scene">{ &view.scene }</p> }
                     </div>
                 </div>
-                { self.playground_acts(view, is_caption) }
+                if is_caption { { self.caption_buttons(view) } }
             </div>
         })
     }
@@ -87,30 +83,44 @@ impl LessonPage {
     }
 
     /// How the run that is shown has ended, and how the same acts end on the other side of the safeguard.
-    fn both_outcomes(&self, view: &PlaygroundView) -> Html {
+    fn both_outcomes(&self, view: &PlaygroundView, is_caption: bool) -> Html {
         let (strings, shown, other) = (PlayStrings::of(self.lang()), view.side, 1 - view.side);
-        let outcome = |side: usize| view.outcomes.as_ref().map(|both| &both[side]);
+        let later = self.free.later_outcome.as_ref();
+        let outcome =
+            |side: usize| view.outcomes.as_ref().map(|both| later.filter(|_| side == shown).unwrap_or(&both[side]));
         let is_good = |side| outcome(side).and_then(|it| it.is_good).map(|is| is.to_string());
         // Until the sides can be compared, a request that has ended is the best that is known.
         let request = self.free.report.as_ref().and_then(|report| report.request.as_deref());
-        let open = |side| request.filter(|_| side == shown).unwrap_or(strings.unsettled).to_owned();
+        let unknown = if matches!(self.playback.motion, Motion::Held | Motion::Stands) {
+            strings.run_to_see
+        } else {
+            strings.unsettled
+        };
+        let open = |side| if side == shown { request.unwrap_or(unknown) } else { strings.unsettled }.to_owned();
         let line = |side| match outcome(side) {
             Some(it) => html! { <strong data-role="outcome" data-side={side.to_string()}>{ &it.words }</strong> },
             None => html! { <strong class="outcome__open">{ open(side) }</strong> },
         };
         let is_left_alone = view.has_own_acts || view.next.is_none() && !self.is_playing();
-        let awaited = view.horizon.filter(|_| is_left_alone && view.outcomes.is_none());
+        // Beside a column, the dock has Skip.
+        let awaited = view.horizon.filter(|_| is_caption && is_left_alone && view.outcomes.is_none());
         // The run may go on after the moment at which the two sides are compared.
         let known_at = view.horizon.filter(|_| view.outcomes.is_some());
-        let label = known_at.map(|at| fill(strings.side_at, &[&view.sides[shown], &at.to_string()]));
+        let dated = if later.is_some() { other } else { shown };
+        let label = |side: usize| match known_at.filter(|_| side == dated) {
+            Some(at) => fill(strings.side_at, &[&view.sides[side], &at.to_string()]),
+            None => view.sides[side].clone(),
+        };
+        let now = request.filter(|_| later.is_some() && known_at.is_some() && !is_caption);
         let (lacking, titles) = &view.missing;
         let missing =
             fill(strings.no_counterpart, &[&view.sides[*lacking], &titles.join(self.lang().pick("; ", "；"))]);
         html! {
             <>
                 <div class="outcome outcome--shown" data-role="shown-side" data-good={is_good(shown)}>
-                    <span>{ label.as_ref().unwrap_or(&view.sides[shown]) }</span>
+                    <span>{ label(shown) }</span>
                     { line(shown) }
+                    if let Some(request) = now { <span class="outcome__now">{ request.to_owned() }</span> }
                     if let Some(at) = awaited {
                         <button type="button" class="btn btn--link outcome__act" data-role="to-outcomes"
                             onclick={self.on_play(PlayAct::SkipTo(at))}>{ strings.skip }</button>
@@ -118,7 +128,7 @@ impl LessonPage {
                 </div>
                 <button type="button" class="outcome outcome--other" data-role="side" data-good={is_good(other)}
                     onclick={self.on_play(PlayAct::Side(other))}>
-                    <span>{ fill(strings.same_acts, &[&view.sides[other]]) }</span>
+                    <span>{ fill(strings.same_acts, &[&label(other)]) }</span>
                     { line(other) }
                     <span class="outcome__act">{ strings.watch }</span>
                 </button>
@@ -130,20 +140,13 @@ impl LessonPage {
         }
     }
 
-    fn playground_acts(&self, view: &PlaygroundView, is_caption: bool) -> Html {
+    fn caption_buttons(&self, view: &PlaygroundView) -> Html {
         let strings = PlayStrings::of(self.lang());
-        let is_over = view.next.is_none() && view.outcomes.is_some() && view.side == 1;
         html! {
             <div class="playground__acts">
-                if self.is_guided() || !is_caption && !self.wants_tools() {
-                    <button type="button" class="btn" data-role="tools" onclick={self.on_play(PlayAct::ShowTools)}>{ strings.tools }</button>
-                }
                 if view.has_acts { { self.undo_button() } }
-                <button type="button" class={classes!("btn", is_over.then_some("btn--primary"))} data-role="start-again"
-                    title={strings.start_again} onclick={self.on_play(PlayAct::Playground)}>
-                    { icon(Sign::Restart) }<span>{ strings.start_again }</span>
-                </button>
-                if is_caption && self.panes.presenter {
+                { self.start_again_button() }
+                if self.panes.presenter {
                     <button type="button" class="btn" data-role="to-story"
                         onclick={self.links.ask.reform(|_: MouseEvent| Ask::Tab(STORY_TAB))}>{ strings.to_story }</button>
                 }

@@ -7,6 +7,7 @@ use crate::session::{Drive, EventRow, LinkError};
 use crate::sim::{Input, Micros, NodeId};
 use crate::ui::browser::resume::Keeper;
 use crate::ui::model::act::Thing;
+use crate::ui::model::partition::PartitionDraft;
 use crate::ui::model::story_progress::Standing;
 use crate::ui::widgets::notices::Notice;
 use std::rc::Rc;
@@ -50,6 +51,9 @@ pub struct StoryState {
 #[derive(Default)]
 pub struct Panes {
     pub open: Option<Open>,
+    /// The tray stays open under menus and panels.
+    pub tray: bool,
+    pub partition: PartitionDraft,
     pub presenter: bool,
     /// True while the inspector is open. Presenting, it begins closed.
     pub inside: bool,
@@ -82,7 +86,7 @@ pub struct HoverState {
     /// The thing on the stage that the reader points at.
     pub pointed: Option<Thing>,
 
-    /// The groups that are being chosen for a partition.
+    /// The two sides of the partition that is being chosen; empty otherwise.
     pub meant: Rc<Vec<Vec<NodeId>>>,
 }
 

@@ -6,9 +6,11 @@ use crate::session::{Advance, Session, short};
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::browser::deferred::Slice;
+use crate::ui::browser::focus::find;
 use crate::ui::browser::{chunks, enrolment, resume};
 use crate::ui::model::modes::{Event, TASKS_TAB};
 use crate::ui::model::run::RunCell;
+use crate::ui::model::standstill::Motion;
 use crate::ui::model::stories::task_params;
 use crate::ui::widgets::notices::Tone;
 use kit::session::Playable;
@@ -51,11 +53,13 @@ impl LessonPage {
         Some(())
     }
 
-    /// The goal and the hint of the task that is in view.
+    /// The goal of the task that is in view, and its hint while that is open.
     pub(super) fn task_text(&self) -> &'static str {
         match (&self.task, self.reading.words) {
             (Some(task), Words::Here(prose)) if self.modes.tab() == TASKS_TAB => {
-                prose.get(&format!("task.{task}")).unwrap_or_default().1
+                let text = prose.get(&format!("task.{task}")).unwrap_or_default().1;
+                let hint = text.find("<details").filter(|_| find(".task--asked .task__hint [open]").is_none());
+                &text[..hint.unwrap_or(text.len())]
             }
             _ => "",
         }
@@ -68,13 +72,25 @@ impl LessonPage {
         self.task = task;
     }
 
-    pub(super) fn skip_to_change(&mut self, task: &'static str) {
-        let run = self.run.as_ref().map(|run| run.borrow());
+    /// Hurries to the end of the wait if the next condition lacks only time, or else until a condition changes.
+    /// `None` without an open task that has conditions.
+    pub(super) fn skip_in_task(&mut self) -> Option<()> {
+        let asked = self.task.as_deref().filter(|_| self.modes.tab() == TASKS_TAB)?;
+        let task = self.data.tasks.iter().find(|task| task.id == asked && task.solved.is_none())?.id;
+        let run = self.run.clone()?;
+        let (status, conditions) = (run.borrow().status(), run.borrow().conditions(task, Lang::En));
+        conditions.first()?;
+        let mut due = conditions.iter().filter(|it| !it.is_met).map(|it| it.met_at);
+        if let Some(first) = due.next().flatten() {
+            self.skip_to(due.flatten().fold(first, Micros::max));
+            return Some(());
+        }
         self.free.skip =
-            run.map(|run| Skip { task, met: met(&**run, task), from: run.status().now, first_step: run.status().step });
-        self.free.skipped.extend(self.free.skip.as_ref().map(|skip| (skip.first_step, skip.from)));
+            Some(Skip { task, met: met(&**run.borrow(), task), from: status.now, first_step: status.step });
+        self.free.skipped.push((status.step, status.now));
         self.free.skip_to = None;
         self.play();
+        Some(())
     }
 
     /// Takes back the last skip that has moved the run, if the reader has done nothing since.
@@ -86,6 +102,7 @@ impl LessonPage {
         self.free.reset();
         (self.free.skipped, self.source.begun) = (skipped, self.source.begun + 1);
         self.pause();
+        self.playback.motion = Motion::Rests;
         Some(())
     }
 
@@ -117,6 +134,9 @@ impl LessonPage {
             }
         };
         self.pause();
+        if matches!(ended, None | Some(Advance::Reached)) {
+            self.playback.motion = Motion::Rests;
+        }
         let passed = run.borrow().status().now - skip.from;
         match ended {
             Some(Advance::Reached) => {

@@ -4,9 +4,8 @@ use super::inside::INSIDE_SLOT;
 use super::opening::any_seed;
 use super::{COACHED, LessonPage, Msg, Open};
 use crate::i18n::fill;
-use crate::scene::groups_without;
 use crate::session::Params;
-use crate::sim::{Input, NodeId, RecordId};
+use crate::sim::{Input, RecordId};
 use crate::strings::values::input_error;
 use crate::ui::browser::animation::{SPEED_MILLI_MAX, SPEED_MILLI_MIN};
 use crate::ui::browser::chunks::Chunk;
@@ -32,7 +31,7 @@ impl LessonPage {
             Msg::Open(open) => self.open(open),
             Msg::Ask(ask) => self.ask(ctx, ask),
             Msg::Request(input) => self.request_and_play(ctx, input),
-            Msg::Drawn(links) => self.cut_links(ctx, links),
+            Msg::Side(side) => self.choose_partition(|draft, _| draft.side = side),
             Msg::NoMoreWords => {
                 self.reading.more_words = false;
                 self.notify(Tone::Bad, self.prefs.strings().actions().more_words_missing.to_owned());
@@ -116,6 +115,9 @@ impl LessonPage {
         match act {
             Act::Why(id) => self.ask_why(id),
             Act::WhyNot => self.why(None),
+            Act::Menu(Thing::Node(id)) if self.is_choosing_partition() => {
+                self.choose_partition(|draft, nodes| draft.toggle(id, nodes))
+            }
             Act::Menu(thing) => match self.option_of(thing) {
                 Some(option) => self.move_to(Act::Answer(option)),
                 None => self.use_tool(ctx, thing),
@@ -154,7 +156,8 @@ impl LessonPage {
     /// Does what the reader asks of the world, in a run that is theirs from now on unless they follow the story.
     fn inject_own(&mut self, ctx: &Context<Self>, inputs: &[Input]) {
         self.end_contrast();
-        let was_free = self.is_free();
+        let (was_free, motion) = (self.is_free(), self.playback.motion);
+        let is_held = self.panes.tray && self.data.status.as_ref().is_some_and(|it| motion.is_held_after_act(it));
         // Whoever acts on this run has stayed with it.
         self.news.notices.retain(|notice| notice.offer.is_none());
         let has_card = ctx.props().host.is_none() && !ctx.props().route.embed;
@@ -167,16 +170,20 @@ impl LessonPage {
         (self.free.guess, self.free.skip_to, self.free.skip, self.free.has_hint) = (None, None, None, false);
         self.free.skipped.clear();
         self.free.clock.caught();
+        self.free.has_caught = matches!(inputs, [Input::Message(..), ..]);
         // What had the focus may be gone with the fault that it stood for, or with the story's buttons.
         if crate::ui::browser::focus::has_focus(
             ".message :focus-visible, .remedy:focus-visible, [data-role=repair]:focus-visible",
         ) || was_free != self.is_free()
             && crate::ui::browser::focus::has_focus(".aside :focus, .lesson__controls :focus")
         {
-            self.attention.focus = Some(".tool[aria-pressed=true], .story__onward");
+            self.attention.focus = Some("[data-role=act], .story__onward");
+        }
+        if is_held {
+            self.hold();
         }
         self.inject(&first.into_iter().chain(inputs.iter().cloned()).collect::<Vec<_>>());
-        if self.modes.tab() == TASKS_TAB && matches!(inputs, [Input::Request(..)]) {
+        if !self.panes.tray && self.modes.tab() == TASKS_TAB && matches!(inputs, [Input::Request(..)]) {
             self.play_on();
         }
     }
@@ -301,7 +308,7 @@ impl LessonPage {
         if refused.len() < inputs.len() {
             // The sharer's note described only the sharer's actions.
             self.source.said = None;
-            if self.playback.motion == Motion::Rests {
+            if matches!((self.playback.motion, self.panes.tray), (Motion::Rests, _) | (Motion::Held, false)) {
                 self.playback.motion = Motion::Waits;
             }
             self.source.deadline.take_if(|_| !branched);
@@ -325,26 +332,6 @@ impl LessonPage {
         let current = self.data.branches.iter().find(|branch| branch.current);
         let name = crate::ui::stage::timeline::branches::branch_name(self.prefs.strings(), current);
         self.notify(Tone::Info, fill(crate::ui::stage::menus::words::BRANCHED.get(self.lang()), &[&name]));
-    }
-
-    /// Cuts the links that a drawn line crosses, as a partition where that parts the servers.
-    pub(super) fn cut_links(&mut self, ctx: &Context<Self>, mut links: Vec<(NodeId, NodeId)>) {
-        let staging = self.data.staging.clone();
-        let (scene, servers) = (&staging.scene, &staging.servers);
-        let groups = groups_without(scene, servers, &links);
-        let mut cuts = Vec::new();
-        if groups.len() > 1 {
-            // A partition covers only servers; any other links that the line crosses are cut individually.
-            cuts.push(Input::Partition(groups));
-            links.retain(|(a, b)| !(servers.contains(a) && servers.contains(b)));
-        }
-        cuts.extend(links.iter().flat_map(|(a, b)| [Input::Cut(*a, *b), Input::Cut(*b, *a)]));
-        if cuts.is_empty() {
-            let words = crate::ui::stage::menus::words::NOTHING_CROSSED.get(self.lang());
-            self.notify(Tone::Info, words.to_owned());
-        } else {
-            self.act(ctx, Act::Inject(cuts));
-        }
     }
 
     pub(super) fn restart_same(&mut self, seed: Option<u64>) {

@@ -26,11 +26,11 @@ use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
 use crate::ui::site::shell::Shell;
 use crate::ui::stage::Stage;
-use crate::ui::stage::menus::Tool;
 use crate::ui::stage::violation_card::violation_card;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::notices::notices;
+use std::rc::Rc;
 use yew::prelude::*;
 
 impl LessonPage {
@@ -115,9 +115,13 @@ impl LessonPage {
                 <Deferred>{ self.dock(ctx, &status) }</Deferred>
                 { self.after_action(ctx, |actions| actions.overlays) }
                 { self.waiting_notice(ctx) }
-                <Live key={self.lang().tag()} text={self.news.live.clone()} />
+                { self.after_action(ctx, |actions| actions.live) }
             </>
         }
+    }
+
+    pub(super) fn live_region(&self) -> Html {
+        html! { <Live key={self.lang().tag()} text={self.news.live.clone()} /> }
     }
 
     /// What takes the column, if anything does.
@@ -138,11 +142,20 @@ impl LessonPage {
         let (links, strings) = (&self.links, self.prefs.strings());
         html! {
             <>
+                { self.overlay(ctx) }
                 { notices(strings, &self.news.notices, &links.dismiss) }
                 if self.panes.presenter { { self.of_tools(ctx, |tools| tools.presenter, &links.presenter) } }
-                if self.panes.open.is_some() { { self.of_tools(ctx, |tools| tools.overlay, &links.close) } }
             </>
         }
+    }
+
+    /// The tray, and the open menu or dialog.
+    pub(super) fn overlay(&self, ctx: &Context<Self>) -> Option<Html> {
+        let give_up = match self.panes.open {
+            Some(_) => self.links.close.clone(),
+            None => self.panes.tray.then(|| self.links.play.reform(|()| PlayAct::Tray))?,
+        };
+        Some(self.of_tools(ctx, |tools| tools.overlay, &give_up))
     }
 
     /// Whether something takes the column. A broken property takes a card's place, but stands above any other tab.
@@ -156,11 +169,11 @@ impl LessonPage {
         Some(violation_card(self.prefs.strings(), violation, &self.links.act))
     }
 
-    /// The thing whose menu is open, or which a panel beside the stage is about.
+    /// The thing whose menu is open, or which the reader points at in the tray.
     fn chosen(&self) -> Option<Thing> {
         match self.panes.open {
             Some(Open::Menu(thing)) => Some(thing),
-            Some(Open::Tool(_)) => self.hover.pointed,
+            None if self.panes.tray => self.hover.pointed,
             _ => None,
         }
     }
@@ -178,18 +191,18 @@ impl LessonPage {
             Words::Here(prose) => Some(prose),
             _ => None,
         };
-        // A line is the first way to part the network.
-        let cutting = self.panes.open == Some(Open::Tool(Tool::Partition));
+        let meant = if self.panes.open.is_some() { self.hover.meant.clone() } else { Rc::default() };
         // A card has the stage to itself, and free play has its tools.
-        let coach = self.panes.coach && !cutting && !self.panes.presenter && self.modes.shown().mode == Mode::Alive;
+        let coach = self.panes.coach && !self.panes.presenter && self.modes.shown().mode == Mode::Alive;
         let tool = self.tool_in_hand();
         let class = classes!(
             "stage",
             guilty.as_ref().map(|_| "stage--broken"),
             (tool == StageTool::Cut).then_some("stage--cut"),
-            matches!(tool, StageTool::Crash | StageTool::Pause | StageTool::Lie).then_some("stage--crash"),
+            (tool == StageTool::Crash).then_some("stage--crash"),
             tool.fault().map(|_| "stage--catch")
         );
+        let named = ACTIONS_SLOT.get().map(|actions| (actions.named)(self)).unwrap_or_default();
         let (point, play) = (links.point.clone(), links.play.clone());
         let on_focus = move |event: FocusEvent| {
             point.emit(thing_of(event.target()));
@@ -204,9 +217,9 @@ impl LessonPage {
                 onfocusin={on_focus}
                 onpointerleave={links.point.reform(|_: PointerEvent| None)}>
                 <Stage staging={shown.staging.clone()} {resting} {prose} lang={self.lang()} painter={self.painter.clone()}
-                    open={self.chosen()} meant={self.hover.meant.clone()} lit={self.panes.lit.clone()}
-                    guilty={guilty.unwrap_or_default()} named={self.named()} {cutting} {coach} far={self.panes.presenter}
-                    space_opens={!self.prefs.settings.keys} on_pick={&links.menu} on_cut={&links.drawn}
+                    open={self.chosen()} {meant} lit={self.panes.lit.clone()}
+                    guilty={guilty.unwrap_or_default()} {named} {coach} far={self.panes.presenter}
+                    space_opens={!self.prefs.settings.keys} on_pick={&links.menu} on_side={&links.side}
                     tool={Some(tool)} marks={(self.is_free() || self.free.report.is_some()).then(|| self.free.marks.clone())} on_repair={&links.inputs} />
             </div>
         }
@@ -294,7 +307,7 @@ impl LessonPage {
         let word = self.links.word.clone();
         let leave = word.reform(|_: PointerEvent| None);
         html! {
-            <div class={classes!("lesson__story", self.crowned_tint())} data-named={self.pointed_terms()}
+            <div class={classes!("lesson__story", self.crowned_tint())} data-named={ACTIONS_SLOT.get().and_then(|actions| (actions.pointed_terms)(self))}
                 onpointerover={word.reform(|event: PointerEvent| word_of(event.target()))}
                 onfocusin={word.reform(|event: FocusEvent| word_of(event.target()))}
                 onpointerleave={leave}>
@@ -306,7 +319,7 @@ impl LessonPage {
                     prediction={shown.prediction.clone().filter(|_| self.story_state.question_seen)}
                     tasks={shown.tasks.clone()} {conditions} on_play={&self.links.play} {play} specs={Specs(run.param_specs())}
                     params={run.params().clone()} seed={run.seed()} own={own && self.modes.shown().mode != Mode::Alive} {watched}
-                    task={self.task.clone()} can_undo={!self.free.skipped.is_empty() || self.free.report.as_ref().is_some_and(|report| report.is_own)}
+                    task={self.task.clone()} is_at_work={self.can_undo() || self.panes.tray}
                     course={self.course.clone()} link={&self.links.link} on={&self.links.act} /></Deferred>
             </div>
         }

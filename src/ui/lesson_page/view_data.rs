@@ -3,17 +3,13 @@
 use super::actions_chunk::ACTIONS_SLOT;
 use super::free_play::mark_delays;
 use super::{LessonPage, Mode, Words};
-use crate::scene::{Scene, Vital};
 use crate::session::{
     BranchInfo, Drive, EventKind, PredictionView, PropertyView, RequestChoice, Session, Status, StoryView, TaskView,
     TimelineMark,
 };
-use crate::sim::{Input, Micros, NodeFault, NodeId, Target};
-use crate::strings::Strings;
-use crate::strings::values::input_error;
+use crate::sim::{Input, Micros, NodeId};
 use crate::ui::browser::prose::halves;
 use crate::ui::model::focus::{after_card, before_card};
-use crate::ui::stage::menus::{Facts, RoleRef};
 use crate::ui::stage::violation_card::Violation;
 use kit::board::Staging;
 use kit::session::Playable;
@@ -31,8 +27,8 @@ pub struct ViewData {
     /// The place of the card whose subjects the stage shows, and the nodes that it concerns.
     pub staged: Option<usize>,
     pub actors: Rc<Vec<NodeId>>,
-    /// The requests that can be made, the lesson's main one first. Empty if it has no main one.
-    pub requests: Vec<RequestChoice>,
+    /// The lesson's main request, if it can be made.
+    pub request: Option<RequestChoice>,
     /// The run's status; `None` until there is a run.
     pub status: Option<Status>,
     /// Incremented whenever the run's query results change.
@@ -41,8 +37,6 @@ pub struct ViewData {
     pub nodes: Rc<Vec<(NodeId, String, bool)>>,
     /// The same without the servers' mark, for the inspector.
     pub named: Rc<[(NodeId, String)]>,
-    /// The state that the toolbar depends on.
-    pub facts: Facts,
     /// The marks of the branch that is shown.
     pub marks: Rc<Vec<TimelineMark>>,
     /// The branches.
@@ -103,11 +97,7 @@ impl LessonPage {
         // A node that is down would refuse, which makes its button a dead end.
         requests.retain(|it| run.check(&Input::Request(it.node, it.request.clone())).is_ok());
         let of_server = (!has_client && self.modes.shown().mode == Mode::Free && !requests.is_empty()).then_some(0);
-        match requests.iter().position(is_client).or(of_server) {
-            Some(main) => requests.swap(0, main),
-            None => requests.clear(),
-        }
-        shown.requests = requests;
+        shown.request = requests.iter().position(is_client).or(of_server).map(|main| requests.swap_remove(main));
         shown.digest = (!is_playing).then(|| run.digest());
     }
 
@@ -120,8 +110,6 @@ impl LessonPage {
         }
         self.refresh_news(&mut **run.borrow_mut());
         self.refresh_stage();
-        let strings = self.prefs.strings();
-        self.data.facts = facts(&**run.borrow(), &self.data.staging.scene, strings);
         self.refresh_free_play(&**run.borrow());
         self.keep_bookmark();
     }
@@ -177,7 +165,7 @@ impl LessonPage {
         if self.has_main_logs() {
             staging.make_way_for_logs();
         }
-        staging.is_catching = self.tool_in_hand().fault().is_some();
+        staging.is_catching = self.panes.tray || self.tool_in_hand().fault().is_some();
         mark_delays(run, &mut staging);
         staging
     }
@@ -201,7 +189,7 @@ impl LessonPage {
             // Without a card too, a phone leaves out the nodes that take no part.
             staging.card.get_or_insert_default();
         }
-        let is_same = *self.data.staging == staging;
+        let is_same = ACTIONS_SLOT.get().is_some_and(|actions| (actions.is_staged)(self, &staging));
         let has_stepped = before.is_none_or(|before| before.step != status.step);
         // Where less motion is wished for, things move when something happens, and only then.
         if has_stepped || !self.is_playing() || !self.playback.still {
@@ -230,19 +218,5 @@ pub(super) fn keep<T: PartialEq>(old: &mut Rc<T>, new: T) {
 fn keep_slice<T: PartialEq>(old: &mut Rc<[T]>, new: Vec<T>) {
     if **old != *new {
         *old = Rc::from(new);
-    }
-}
-
-fn facts(run: &dyn Session, scene: &Scene, strings: &'static Strings) -> Facts {
-    let down = scene.nodes.iter().filter(|node| node.vital == Vital::Down);
-    let roles = run.roles().iter().map(|role| {
-        let crash = Input::Node(Target::Role(role.role), NodeFault::Crash);
-        let refused = run.check(&crash).err();
-        (RoleRef(role), refused.map(|error| input_error(strings, error)))
-    });
-    Facts {
-        down: down.map(|node| node.id).collect(),
-        cut: scene.links.iter().any(|link| link.cut_ab || link.cut_ba),
-        roles: roles.collect(),
     }
 }

@@ -10,7 +10,6 @@ use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::act::Act;
 
 use crate::ui::widgets::icons::{Sign, icon};
-use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::notices::notices;
 use kit::board::Marks;
 use std::cell::Cell;
@@ -191,7 +190,7 @@ impl Hosting for Watching {
             <>
                 <div class="watching__column" tabindex="-1">
                     if page.free.report.is_some() {
-                        <div class="play">{ page.caused() }{ page.undo_and_repair() }</div>
+                        <div class="play">{ page.outcome() }{ page.caused() }{ page.undo_and_repair() }</div>
                     } else if is_original {
                         { self.account(page, status) }
                     }
@@ -212,8 +211,8 @@ impl Hosting for Watching {
                 }
                 { page.dock(ctx, status) }
                 { notices(strings, &page.news.notices, &links.dismiss) }
-                if page.panes.open.is_some() { { page.of_tools(ctx, |tools| tools.overlay, &links.close) } }
-                <Live key={page.lang().tag()} text={page.news.live.clone()} />
+                { page.overlay(ctx) }
+                { page.live_region() }
             </>
         }
     }

@@ -1,7 +1,18 @@
 //! The requests of free play. [`Act`](super::act::Act) is released and exhaustive, so it gets no further variants.
 
+use super::partition::Options;
 use super::stage_tool::StageTool;
-use crate::sim::Micros;
+use crate::sim::{MessageFault, Micros, NodeId};
+
+/// A fault that waits for the next message on a link.
+#[derive(Copy, Clone, PartialEq, Debug)]
+pub struct Awaited {
+    pub from: NodeId,
+    pub to: NodeId,
+    /// Whether a message in the other direction is spared.
+    pub is_one_way: bool,
+    pub fault: MessageFault,
+}
 
 /// One thing that the reader asked for.
 #[derive(Copy, Clone, PartialEq, Debug)]
@@ -10,13 +21,17 @@ pub enum PlayAct {
     ReadingSpeed,
     /// Hurry on to this time.
     SkipTo(Micros),
-    /// Hurry on to the step at which a condition of this task changes, and stand still there.
-    SkipToChange(&'static str),
+    /// Hurry on to the next change of the goal, to the outcome, or to the next event.
+    Skip,
     /// Begin a new run for this task.
     StartTask(&'static str),
-    /// List all requests.
-    Requests,
-    /// Choose a tool.
+    /// Open the tray, or close it.
+    Tray,
+    /// Strike the next message on a link, or stop waiting for it.
+    Await(Awaited),
+    /// Change how the partition that is being chosen will cut.
+    PartitionOptions(Options),
+    /// Take a tool, or put it down if it is in hand.
     Tool(StageTool),
     /// Take the last act back.
     Undo,
@@ -28,8 +43,6 @@ pub enum PlayAct {
     Suggest(usize),
     /// Show the playground with its safeguard (0), or without (1).
     Side(usize),
-    /// Bring out the tools that a playground keeps folded on a small screen.
-    ShowTools,
     /// Unfold or fold a playground's further suggestions.
     ShowSuggestions(bool),
     /// Show the table of logs, or hide it.

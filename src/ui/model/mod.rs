@@ -20,11 +20,15 @@ pub mod modes;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod onward;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod partition;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod paths;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod reading;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod renumbering;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod requests;
 pub mod route;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod run;

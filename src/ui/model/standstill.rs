@@ -5,7 +5,7 @@ use crate::session::Status;
 use crate::strings::PlayStrings;
 
 /// Whether the run moves.
-#[derive(Copy, Clone, PartialEq, Eq)]
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Motion {
     Stands,
     Plays,
@@ -13,6 +13,19 @@ pub enum Motion {
     Waits,
     /// It stands until the next act, also after a menu or a tool: a task or a playground keeps its moment.
     Rests,
+    /// The tray holds it, through any number of acts, until Run, Skip or the tray's closing.
+    Held,
+}
+
+impl Motion {
+    /// Whether the clock is held after an act with the tray open. One that was running runs on.
+    pub fn is_held_after_act(self, status: &Status) -> bool {
+        match self {
+            Self::Plays => false,
+            Self::Waits => status.next_at.is_none(),
+            Self::Stands | Self::Rests | Self::Held => true,
+        }
+    }
 }
 
 /// The reason that the dock gives. There is none while the run plays, or while the reader looks at its past.
@@ -26,6 +39,7 @@ pub fn reason(motion: Motion, status: &Status, has_alarm: bool, lang: Lang) -> O
         Motion::Rests => strings.your_move,
         _ if status.next_at.is_none() => strings.all_quiet,
         Motion::Waits => strings.on_hold,
+        Motion::Held => strings.press_run,
         Motion::Stands => strings.stopped,
     })
 }
@@ -45,6 +59,7 @@ mod tests {
             (Motion::Rests, &quiet, false, Some("Your move")),
             (Motion::Waits, &busy, false, Some("On hold")),
             (Motion::Waits, &quiet, false, Some("All is quiet")),
+            (Motion::Held, &busy, false, Some("Press Run")),
             (Motion::Stands, &busy, false, Some("Stopped")),
             (Motion::Stands, &busy, true, Some("Violation")),
             (Motion::Stands, &Status { at_limit: true, ..busy.clone() }, false, Some("At the limit")),
@@ -52,5 +67,8 @@ mod tests {
         ] {
             assert_eq!(reason(motion, status, has_alarm, Lang::En), expect);
         }
+        let all = [Motion::Plays, Motion::Waits, Motion::Rests, Motion::Stands, Motion::Held];
+        assert_eq!(all.map(|it| it.is_held_after_act(&busy)), [false, false, true, true, true]);
+        assert!(Motion::Waits.is_held_after_act(&quiet));
     }
 }

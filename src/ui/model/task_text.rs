@@ -2,14 +2,7 @@
 
 use kit::board::{mentions, plain_text};
 
-/// Whether it speaks of pausing a node, and not only of pausing the run.
-pub fn speaks_of_pausing(html: &str) -> bool {
-    let text = plain_text(html).to_ascii_lowercase();
-    let text = ["pause the run", "暂停运行"].iter().fold(text, |text, words| text.replace(words, ""));
-    ["pause", "pausing", "暂停"].iter().any(|word| text.contains(word))
-}
-
-/// The place of the label that has the most words in common with it, if any has one. Of equals it is the first.
+/// The place of the label that has the most words in common with the text, if any has one. Of equals it is the first.
 pub fn best_match(html: &str, labels: &[String]) -> Option<usize> {
     let text = plain_text(html).to_ascii_lowercase();
     let score = |label: &String| {
@@ -47,11 +40,5 @@ mod tests {
         ] {
             assert_eq!(best_match(text, &labels), expected, "{text}");
         }
-    }
-
-    #[test]
-    fn pausing_the_run_needs_no_tool() {
-        assert!(speaks_of_pausing("Pause the holder.") && speaks_of_pausing("让持有者暂停。"));
-        assert!(!speaks_of_pausing("Pause the run, and crash M1."));
     }
 }

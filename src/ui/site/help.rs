@@ -10,8 +10,8 @@ use yew::prelude::*;
 static PAGE: Text = Text::new("In a lesson", "在课程中");
 static PLACES: [Text; 4] = [
     Text::new(
-        "Press a node, a link or a message to break it. The tab “Play” has a tool for each common fault, and says what your act caused.",
-        "按下节点、链路或消息，就能让它出故障。“动手”一栏为每种常见故障备有工具，并会告诉你这个操作造成了什么。",
+        "Press a node, a link or a message to break it. “Break or send” lists them in words, with every request, and holds the clock until you press Run.",
+        "按下节点、链路或消息，就能让它出故障。“故障与请求”用文字列出它们和全部请求，并让时钟停住，直到你按“运行”。",
     ),
     Text::new(
         "The strip under the stage is the run's history. Drag along it to go back in time.",
@@ -26,10 +26,9 @@ static PLACES: [Text; 4] = [
         "顶栏的菜单里有分享、各项设置、任意速度和重新开始。",
     ),
 ];
-static TOOL_KEYS: Text = Text::new(
-    "the tools Look, Crash, Cut, Drop, Delay, Duplicate and, in voting, Lie",
-    "工具：查看、崩溃、切断、丢弃、推迟、复制，以及表决一课中的说谎",
-);
+static TOOL_KEYS: Text =
+    Text::new("the tools Crash, Cut, Drop and Delay, and no tool", "工具：崩溃、切断、丢弃、推迟，以及不用工具");
+static TRAY_KEY: Text = Text::new("open or close “Break or send”", "打开或关闭“故障与请求”");
 static UP_DOWN: Text = Text::new("the next node, link or message on the stage", "舞台上相邻的节点、链路或消息");
 static PIN: Text = Text::new("What the card's sentence with this number is about.", "卡片上同一编号的句子所说的对象。");
 static TRAIL: Text = Text::new(
@@ -74,7 +73,8 @@ fn keys(prefs: &Prefs) -> Html {
         ("., B", strings.more().help_blank),
         ("Q", strings.more().help_q),
         ("M", strings.more().help_m),
-        ("L, K, X, R, W, O, Y", TOOL_KEYS.get(settings.lang)),
+        ("T", TRAY_KEY.get(settings.lang)),
+        ("K, X, R, W, L", TOOL_KEYS.get(settings.lang)),
         ("U", PlayStrings::of(settings.lang).undo),
         ("A–F, 1–6", strings.more().help_options),
         ("↑ ↓", UP_DOWN.get(settings.lang)),

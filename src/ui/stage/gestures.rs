@@ -2,23 +2,25 @@
 //! `actions`.
 
 use super::{Pick, Stage, StageProps, keys, parts, px};
-use crate::scene::{Point, SceneLink, Way, crossed};
-use crate::sim::NodeId;
+use crate::scene::Point;
 use crate::ui::browser::chunks::Slot;
+use crate::ui::model::partition::side_of_stroke;
 use crate::ui::model::stage_tool::StageTool;
-use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence, segment};
+use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// A press means the nearest message within so many pixels.
 const REACH_PX: f64 = 44.0;
-/// With the tool Look a link could be meant too, so the press must be closer.
+/// Without a tool a link could be meant too, so the press must be closer.
 const LOOK_REACH_PX: f64 = 24.0;
 /// A hand is late: where a message was over this part of its way counts as its place.
 const LAG: f64 = 0.32;
 /// The distance to a link is measured at so many of its places.
 const LINK_PLACES: u8 = 100;
+/// A narrower stage is a phone's.
+const NARROW_PX: f64 = 560.0;
 /// A drag is at least so long.
 const DRAG_PX: f64 = 20.0;
 
@@ -32,15 +34,27 @@ pub struct Gestures {
 /// Filled by the chunk `actions`.
 pub(in crate::ui) static GESTURES_SLOT: Slot<Gestures> = Slot::new();
 
-pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board: Board::marked, overlay: Stage::overlay };
+pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board, overlay: Stage::overlay };
+
+/// On a narrow stage a resting message may lie off its link, so one that can be caught names its recipient.
+fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) -> (Board, DrawnMarks) {
+    let addressed = (staging.is_catching && showing.resting && layout.size.x < NARROW_PX).then(|| {
+        let mut addressed = staging.clone();
+        for (message, capsule) in staging.scene.messages.iter().zip(&mut addressed.capsules) {
+            if let Some((capsule, to)) = capsule.as_mut().zip(staging.scene.nodes.get(message.to.index())) {
+                capsule.verb = format!("→{} {}", to.name, capsule.verb);
+            }
+        }
+        addressed
+    });
+    Board::marked(addressed.as_ref().unwrap_or(staging), marks, layout, showing)
+}
 
 /// What a pointer that is down is doing.
-#[derive(Copy, Clone, Default)]
+#[derive(Default)]
 pub(super) struct Press {
-    /// Where it went down, if it may draw a line from there.
-    from: Option<Point>,
-    /// The other end of that line, once it is long enough.
-    to: Option<Point>,
+    /// Where it has been, if it may draw a stroke from where it went down.
+    stroke: Vec<Point>,
     /// The message or link near it, which its click means.
     pub aimed: Option<Pick>,
     /// Whether it has done its work, so that its click means nothing.
@@ -58,21 +72,22 @@ impl Stage {
             x: (f64::from(event.client_x()) - area.left()) / zoom,
             y: (f64::from(event.client_y()) - area.top()) / zoom,
         };
-        match (event.type_().as_str(), self.press.from) {
+        match (event.type_().as_str(), self.press.stroke.first()) {
             ("pointerdown", _) if event.button() == 0 => self.press = self.pressed(props, tool, at, event),
-            ("pointermove", Some(from)) if self.press.to.is_some() || from.distance(at) > DRAG_PX => {
+            ("pointermove", Some(from)) if self.press.is_spent || from.distance(at) > DRAG_PX => {
                 // Capture fails if the pointer is already gone, which is harmless.
                 let _ = svg.set_pointer_capture(event.pointer_id());
-                (self.press.to, self.press.is_spent) = (Some(at), true);
+                self.press.stroke.push(at);
+                self.press.is_spent = true;
                 return true;
             }
-            ("pointerup" | "pointercancel", Some(from)) => {
-                self.press.from = None;
-                let to = self.press.to.take();
-                if let Some(to) = to.filter(|to| event.type_() == "pointerup" && from.distance(*to) > DRAG_PX) {
-                    props.on_cut.emit(self.links_under(from, to));
+            (end @ ("pointerup" | "pointercancel"), Some(_)) => {
+                let stroke = core::mem::take(&mut self.press.stroke);
+                if self.press.is_spent && end == "pointerup" {
+                    let centres: Vec<_> = self.board.scene.nodes.iter().map(|node| (node.id, node.at)).collect();
+                    props.on_side.emit(side_of_stroke(&stroke, &centres));
                 }
-                return to.is_some();
+                return self.press.is_spent;
             }
             _ => {}
         }
@@ -80,12 +95,15 @@ impl Stage {
     }
 
     fn pressed(&self, props: &StageProps, tool: StageTool, at: Point, event: &PointerEvent) -> Press {
+        if !props.meant.is_empty() {
+            return Press { stroke: vec![at], ..Press::default() };
+        }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest(".remedy"), Ok(Some(_)))) {
             return Press::default();
         }
         let hit = event.target().and_then(keys::picked);
-        let is_catching = tool.fault().is_some() && !props.cutting;
+        let is_catching = tool.fault().is_some();
         // A message is caught when the pointer goes down: by the click it may have arrived.
         let caught = || props.painter.message_near(at, REACH_PX, LAG, true).map(Pick::Message);
         if let Some(pick) = is_catching.then(|| caught().or_else(|| self.link_end_near(at))).flatten() {
@@ -97,7 +115,7 @@ impl Stage {
         let is_on_link = matches!(hit, Some(Pick::Link(..)));
         let link = || is_on_link.then(|| self.nearest_link(props, at)).flatten();
         Press {
-            from: (props.cutting || tool == StageTool::Cut || tool == StageTool::Look && is_on_ground).then_some(at),
+            stroke: Vec::from_iter((tool == StageTool::Cut || tool == StageTool::Look && is_on_ground).then_some(at)),
             aimed: aimed.filter(|_| is_on_ground && tool == StageTool::Look).or_else(link),
             ..Press::default()
         }
@@ -126,24 +144,26 @@ impl Stage {
         near.min_by_key(|(_, end)| (end.distance(at) * 10.0) as u32).map(|(pick, _)| pick)
     }
 
-    /// The links that a line crosses. They are drawn up to the edges of plates, but reach to their middles.
-    fn links_under(&self, from: Point, to: Point) -> Vec<(NodeId, NodeId)> {
-        let mut scene = self.board.scene.clone();
-        let middle = |id: NodeId| scene.nodes[id.index()].at;
-        let pieces = scene.links.iter().flat_map(|link| {
-            let first = Way::line(middle(link.a), link.way.from);
-            let last = Way::line(link.way.to, middle(link.b));
-            [first, link.way, last].map(|way| SceneLink { way, ..*link })
+    /// The line between the sides that are being chosen, and a box on each node, which is ticked on the chosen side.
+    fn preview(&self, props: &StageProps) -> Option<Html> {
+        let (board, chosen) = (&self.board, props.meant.first()?);
+        let boxes = board.scene.nodes.iter().zip(&board.figures).map(|(node, figure)| {
+            let (Point { x, y }, size) = (figure.area.at, figure.area.size);
+            let place = format!("translate({} {})", px(x + size.x / 2.0 - 4.0), px(y + size.y / 2.0 - 4.0));
+            html! {
+                <g class={classes!("side-box", chosen.contains(&node.id).then_some("side-box--chosen"))}>
+                    <rect x={px(x - size.x / 2.0 - 3.0)} y={px(y - size.y / 2.0 - 3.0)} width={px(size.x + 6.0)} height={px(size.y + 6.0)} rx="13" />
+                    if !figure.is_dot { <g transform={place}><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></g> }
+                </g>
+            }
         });
-        scene.links = pieces.collect();
-        let mut links = crossed(&scene, from, to);
-        links.dedup();
-        links
+        let line = fence(&board.scene, &props.staging.servers, &props.meant, board.size);
+        Some(html! { <g aria-hidden="true"><path class="split--meant" d={line} />{ for boxes }</g> })
     }
 
     /// What lies over the board: the numbers of consequences, the repairs, and lines that are being drawn.
     fn overlay(&self, props: &StageProps) -> Html {
-        let board = &self.board;
+        let stroke: Vec<String> = self.press.stroke.iter().map(|at| format!("{},{}", px(at.x), px(at.y))).collect();
         let ends = self.link_ends().filter(|_| props.tool.and_then(StageTool::fault).is_some());
         let buttons = self.marks.buttons.iter().map(|(remedy, markup)| {
             let inputs = remedy.inputs.clone();
@@ -160,11 +180,11 @@ impl Stage {
         });
         html! {
             <>
-                if props.meant.len() > 1 { <path class="split--meant" d={fence(&board.scene, &props.meant, board.size)} /> }
+                { self.preview(props) }
                 <g class="link-ends">{ for ends.map(|(_, at)| html! { <circle cx={px(at.x)} cy={px(at.y)} r="3.5" /> }) }</g>
                 <g class="remedies">{ for buttons }</g>
                 { parts::layer("play-marks", &self.marks.markup) }
-                if let Some((from, to)) = self.press.from.zip(self.press.to) { <path class="lasso" d={segment(from, to)} /> }
+                if stroke.len() > 1 { <polyline class="lasso" points={stroke.join(" ")} /> }
             </>
         }
     }

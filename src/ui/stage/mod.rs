@@ -80,12 +80,9 @@ pub struct StageProps {
     /// The items that the hovered word refers to, which are highlighted.
     #[prop_or_default]
     pub named: Named,
-    /// The groups that are being chosen for a partition: the line between them is shown.
+    /// While a partition is being chosen: the chosen side and the other.
     #[prop_or_default]
     pub meant: Rc<Vec<Vec<NodeId>>>,
-    /// True while a line drawn across links cuts them.
-    #[prop_or_default]
-    pub cutting: bool,
     /// The tool in hand. Without one, things can only be pressed.
     #[prop_or_default]
     pub tool: Option<StageTool>,
@@ -109,9 +106,9 @@ pub struct StageProps {
     pub space_opens: bool,
     /// Something was clicked, or Enter pressed on it.
     pub on_pick: Callback<Pick>,
-    /// A line was drawn across these links.
+    /// A stroke was drawn round these nodes.
     #[prop_or_default]
-    pub on_cut: Callback<Vec<(NodeId, NodeId)>>,
+    pub on_side: Callback<Vec<NodeId>>,
 }
 
 impl StageProps {
@@ -129,7 +126,7 @@ impl PartialEq for StageProps {
         self.has_board_of(other)
             && (&self.lit, &self.guilty, &self.meant) == (&other.lit, &other.guilty, &other.meant)
             && (&self.named, self.tool) == (&other.named, other.tool)
-            && (self.open, self.cutting, self.space_opens) == (other.open, other.cutting, other.space_opens)
+            && (self.open, self.space_opens) == (other.open, other.space_opens)
     }
 }
 
@@ -225,7 +222,7 @@ impl Component for Stage {
         let on_key = props.on_pick.filter_reform(move |event| keys::on_key(event, space_opens));
         let class = classes!(
             "stage__svg",
-            props.cutting.then_some("stage__svg--cutting"),
+            (!props.meant.is_empty()).then_some("stage__svg--cutting"),
             // An animation starts again when its name changes.
             (self.glide.1 > 0).then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide.1 as usize % 2]),
             props.named.part.map(Part::class),

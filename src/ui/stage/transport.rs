@@ -47,17 +47,16 @@ pub fn transport(
 ) -> Html {
     let speeds = Speeds { chosen_milli: (speed_milli != usual_milli).then_some(speed_milli), usual_milli };
     let on_play = on_act.reform(move |_| Act::Speed(usual_milli));
-    html! { <>{ steps(strings.lang(), status, None, speeds, on_act, &on_play) }{ transport_more(strings, speeds, on_act) }</> }
+    html! { <>{ steps(strings.lang(), status, None, None, on_act) }{ paces(strings.lang(), speeds, on_act, &on_play) }{ transport_more(strings, speeds, on_act) }</> }
 }
 
-/// Steps, time and speed. A `reason` why the clock stands takes the place of the step's number.
+/// Steps and time. A `reason` why the clock stands takes the place of the step's number, and `skip` that of the third button.
 pub(in crate::ui) fn steps(
     lang: Lang,
     status: &Status,
     reason: Option<&'static str>,
-    speeds: Speeds,
+    skip: Option<Html>,
     on_act: &Callback<Act>,
-    on_play: &Callback<PlayAct>,
 ) -> Html {
     let strings = Strings::of(lang);
     let ended = ended(strings, status);
@@ -72,7 +71,7 @@ pub(in crate::ui) fn steps(
             <div class="transport__buttons">
                 { button(Sign::StepBack, strings.actions().step_back, "←", Act::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
                 { button(Sign::Step, strings.actions().step, "→", Act::Step, ended, "btn--quiet") }
-                { button(Sign::Next, strings.actions().next_interesting, ".", Act::NextInteresting, ended, "btn--quiet") }
+                { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Act::NextInteresting, ended, "btn--quiet")) }
             </div>
             <p class="transport__clock">
                 <span data-role="now">{ status.now.to_string() }</span>
@@ -84,7 +83,6 @@ pub(in crate::ui) fn steps(
                     </span>
                 }
             </p>
-            { paces(lang, speeds, on_act, on_play) }
         </div>
     }
 }
@@ -125,12 +123,15 @@ fn press(
     }
 }
 
-/// Reading speed, fast or skipping ahead; the slider in the menu has every speed.
-fn paces(lang: Lang, speeds: Speeds, on_act: &Callback<Act>, on_play: &Callback<PlayAct>) -> Html {
+/// Three speeds; the slider in the menu has every speed.
+pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on_act: &Callback<Act>, on_play: &Callback<PlayAct>) -> Html {
     let (strings, names) = (Strings::of(lang), PlayStrings::of(lang));
     let times = |factor: u32, most| Some((speeds.usual_milli * factor).min(most));
-    let paces =
-        [(names.reading, None), (names.fast, times(8, SPEED_MILLI_MAX / 2)), (names.skip, times(100, SPEED_MILLI_MAX))];
+    let paces = [
+        (names.reading, None),
+        (names.fast, times(8, SPEED_MILLI_MAX / 2)),
+        (names.fastest, times(100, SPEED_MILLI_MAX)),
+    ];
     let (on_act, on_play) = (on_act.clone(), on_play.clone());
     let choose = Callback::from(move |event: Event| {
         let field = event.target_dyn_into::<HtmlSelectElement>();

@@ -131,27 +131,20 @@ pub fn icon(sign: Sign) -> Html {
 /// An icon of free play. [`Sign`] is released and exhaustive, so it gets no further variants.
 #[derive(Copy, Clone)]
 pub(in crate::ui) enum PlaySign {
-    Pointer,
     Scissors,
     Drop,
     Hourglass,
-    Mask,
     Undo,
 }
-
-/// The strokes that stand for a lie, as a tool and in a menu.
-pub(in crate::ui) const MASK: &str = "M5 4.5q7 3 14 0V12a7 8 0 0 1-14 0zM8 10l2 1M16 10l-2 1M9 15q3 2.5 6 0";
 
 impl PlaySign {
     pub(in crate::ui) fn icon(self) -> Html {
         strokes(match self {
-            Self::Pointer => "M6 4v14l4-3.5 2.5 5.5 2.5-1.2-2.5-5.3H18z",
             Self::Scissors => {
                 "M6.5 4.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M6.5 14.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M8.5 8.5 20 18M8.5 15.5 20 6"
             }
             Self::Drop => "M12 17H4V6h15v6M4 6.5l7.5 5.5L19 6.5M16 15.5l5 5M21 15.5l-5 5",
             Self::Hourglass => "M7 4h10M7 20h10M8 4c0 5 3 6 4 8-1 2-4 3-4 8M16 4c0 5-3 6-4 8 1 2 4 3 4 8",
-            Self::Mask => MASK,
             Self::Undo => "M9 5 4.5 9.5 9 14M5 9.5h9.5a5 5 0 0 1 0 10H10",
         })
     }

@@ -6,6 +6,7 @@ pub mod dropdown;
 pub mod icons;
 pub mod live_region;
 pub mod notices;
+pub mod paged;
 pub mod param_field;
 pub mod roving;
 pub mod tabs;

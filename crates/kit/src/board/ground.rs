@@ -33,7 +33,7 @@ pub fn draw(staging: &Staging, card: &Card, layout: &Layout, room: &mut Room, no
         }
     }
     // The sides lie under all else, but their verdicts give way to it.
-    let sides = staging.partition.as_ref().map(|it| (it.draw)(it, scene, layout, (room, notes), lang));
+    let sides = staging.partition.as_ref().map(|it| (it.draw)(it, staging, layout, (room, notes), lang));
     (sides.unwrap_or_default() + &svg.text).into()
 }
 

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::room::Room;
 use super::staging::Staging;
 use super::svg::{Font, Svg, at, chip_width, pair, segment};
-use crate::scene::{Area, Point, STAGE, Scene, Way, borders, groups, on_circle};
+use crate::scene::{Area, Point, STAGE, Scene, SceneLink, Way, borders, groups, on_circle};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
@@ -14,7 +14,10 @@ const APART: f64 = 40.0;
 /// The rift keeps equally far from places that lie so far within the plates, so that a wide plate has more room.
 const INSET: f64 = 40.0;
 
-/// Nodes that reach one another.
+/// The rift leaves so much room on either side of an open link.
+const GAP: f64 = 13.0;
+
+/// Nodes that no cut keeps apart.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Side {
     /// The nodes.
@@ -29,7 +32,7 @@ pub struct Partition {
     /// There are two or more.
     pub sides: Vec<Side>,
     pub(super) gather: fn(&Self, &Staging, &mut Layout),
-    pub(super) draw: fn(&Self, &Scene, &Layout, (&mut Room, &mut Svg), Lang) -> String,
+    pub(super) draw: fn(&Self, &Staging, &Layout, (&mut Room, &mut Svg), Lang) -> String,
     pub(super) crossing: fn(&Self, &Scene, (NodeId, NodeId), Way) -> Option<f64>,
 }
 
@@ -40,7 +43,7 @@ impl PartialEq for Partition {
 }
 
 /// The groups of servers that cuts keep apart, each with the other nodes that reach it alone.
-pub fn sides(scene: &Scene, servers: &[NodeId]) -> Option<Vec<Vec<NodeId>>> {
+pub fn sides(scene: &Scene, servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Vec<Vec<NodeId>>> {
     let links = |is_cut: bool| scene.links.iter().filter(move |link| (link.cut_ab && link.cut_ba) == is_cut);
     links(true).next()?;
     let mut sides = groups(scene, servers);
@@ -50,6 +53,7 @@ pub fn sides(scene: &Scene, servers: &[NodeId]) -> Option<Vec<Vec<NodeId>>> {
             side.contains(&link.a) != side.contains(&link.b) && [link.a, link.b].iter().all(|id| servers.contains(id))
         })
     });
+    let mut sides = joined_unless_cut(sides, is_cut);
     if sides.len() < 2 {
         return None;
     }
@@ -68,6 +72,18 @@ pub fn sides(scene: &Scene, servers: &[NodeId]) -> Option<Vec<Vec<NodeId>>> {
         sides.swap(0, least);
     }
     Some(sides)
+}
+
+/// Groups with no cut between them are one side, even if they have no link: two modules that lost their voter.
+fn joined_unless_cut(groups: Vec<Vec<NodeId>>, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
+    let mut sides: Vec<Vec<NodeId>> = Vec::new();
+    for group in groups {
+        match sides.iter_mut().find(|side| side.iter().all(|a| group.iter().all(|b| !is_cut(*a, *b)))) {
+            Some(side) => side.extend(group),
+            None => sides.push(group),
+        }
+    }
+    sides
 }
 
 /// Places near the left and right edge of each node, and its group. A node of no group counts as one of the nearest.
@@ -97,10 +113,44 @@ fn lines(sites: &[(Point, usize)], size: Point) -> Vec<(Point, Point)> {
     borders(&sites).into_iter().map(|(from, to)| (scaled(from, 1.0 / scale), scaled(to, 1.0 / scale))).collect()
 }
 
-/// The line between groups of nodes on a stage of this size, as the data of a path.
-pub fn fence(scene: &Scene, groups: &[Vec<NodeId>], size: Point) -> String {
+/// Opens the lines where a link passes that `is_open`, such as that of a client which reaches both sides.
+fn with_gaps(
+    mut lines: Vec<(Point, Point)>,
+    scene: &Scene,
+    servers: &[NodeId],
+    is_open: &dyn Fn(&SceneLink) -> bool,
+) -> Vec<(Point, Point)> {
+    let is_drawn = |link: &SceneLink| link.used || servers.contains(&link.a) || servers.contains(&link.b);
+    for link in scene.links.iter().filter(|link| is_drawn(link) && is_open(link)) {
+        let corner = |k: u8| link.way.at(f64::from(k) / 8.0);
+        for piece in (0..8).map(|k| (corner(k), corner(k + 1))) {
+            for k in (0..lines.len()).rev() {
+                let Some(part) = intersection(lines[k], piece) else { continue };
+                let (from, to) = lines.swap_remove(k);
+                let gap = GAP / from.distance(to);
+                lines.extend((part > gap).then(|| (from, from.toward(to, part - gap))));
+                lines.extend((part + gap < 1.0).then(|| (from.toward(to, part + gap), to)));
+            }
+        }
+    }
+    lines
+}
+
+/// How far along the first line the second crosses it. A line includes its start, and not its end.
+pub fn intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Option<f64> {
+    let across = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+    let first = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / across;
+    let second = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / across;
+    ((0.0..1.0).contains(&first) && (0.0..1.0).contains(&second)).then_some(first)
+}
+
+/// The line that would part these groups on a stage of this size, as the data of a path.
+pub fn fence(scene: &Scene, servers: &[NodeId], groups: &[Vec<NodeId>], size: Point) -> String {
+    let group_of = |id: NodeId| groups.iter().position(|group| group.contains(&id));
+    let stays = |link: &SceneLink| group_of(link.a).zip(group_of(link.b)).is_none_or(|(a, b)| a == b);
     let groups: Vec<&[NodeId]> = groups.iter().map(Vec::as_slice).collect();
-    lines(&sites(scene, &groups), size).into_iter().map(|(from, to)| segment(from, to)).collect()
+    let lines = with_gaps(lines(&sites(scene, &groups), size), scene, servers, &stays);
+    lines.into_iter().map(|(from, to)| segment(from, to)).collect()
 }
 
 /// The part of the stage that is nearer to one site than to any other.
@@ -152,8 +202,8 @@ impl Partition {
         Some(parts.find(|part| group_at(&sites, way.at(*part)) != own).unwrap_or(1.0))
     }
 
-    fn draw(&self, scene: &Scene, layout: &Layout, (room, notes): (&mut Room, &mut Svg), lang: Lang) -> String {
-        let (mut svg, sites, size) = (Svg::default(), self.sites(scene), layout.size);
+    fn draw(&self, staging: &Staging, layout: &Layout, (room, notes): (&mut Room, &mut Svg), lang: Lang) -> String {
+        let (mut svg, sites, size) = (Svg::default(), self.sites(&staging.scene), layout.size);
         for side in 0..self.sides.len() {
             let cells = sites.iter().filter(|site| site.1 == side).map(|site| cell(site.0, &sites, size));
             let outline =
@@ -163,7 +213,10 @@ impl Partition {
                 &cells.filter(|corners| !corners.is_empty()).map(outline).collect::<String>(),
             );
         }
-        let lines = lines(&sites, size);
+        let is_open = |link: &SceneLink| {
+            !(link.cut_ab && link.cut_ba || room.absent.contains(&link.a) || room.absent.contains(&link.b))
+        };
+        let lines = with_gaps(lines(&sites, size), &staging.scene, &staging.servers, &is_open);
         svg.path("rift", &lines.iter().map(|(from, to)| segment(*from, *to)).collect::<String>());
         let (data, name) = (lines.into_iter().map(zigzag).collect::<String>(), lang.pick("Partition", "网络分区"));
         svg.text += &format!("<path class=\"split\" d=\"{data}\" role=\"img\" aria-label=\"{name}\"/>");

@@ -1,6 +1,7 @@
 //! What is kept only because it was released. Netsplit uses none of it, and the documentation hides it.
 #![allow(deprecated)]
 
+pub mod cuts;
 pub mod labels;
 pub mod values;
 

@@ -21,6 +21,9 @@ mod zone;
 
 #[doc(hidden)]
 #[allow(deprecated)]
+pub use crate::compat::cuts::{crossed, groups_without};
+#[doc(hidden)]
+#[allow(deprecated)]
 pub use crate::compat::labels::{ARC_GAP, CELL, Label, Says, is_crowded, labels, reasons};
 pub use area::{Area, width};
 pub use backdrop::{Align, Bar, Mark, on_circle};
@@ -34,7 +37,8 @@ pub use operation::Operation;
 pub use plate::{Capsule, Fact, NodeKind, Pictogram, Piece};
 pub use plot::{Scale, tick_words};
 pub use scope::Scope;
-pub use split::{borders, crossed, groups, groups_without};
+pub(crate) use split::joined;
+pub use split::{borders, groups};
 pub use stretch::Stretch;
 pub use subject::Subject;
 pub use waterfall::{Axis, Span, SpanId, SpanRow, span_rows};

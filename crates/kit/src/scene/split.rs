@@ -1,7 +1,6 @@
-//! The geometry of partitions: which nodes are separated, where to draw the line between them, and what is cut by a
-//! line drawn across the stage.
+//! The geometry of partitions: which nodes are separated, and where to draw the line between them.
 
-use super::{Point, STAGE, Scene, Way};
+use super::{Point, STAGE, Scene};
 use engine::sim::NodeId;
 
 /// The groups of `among` that no open way joins, each in order, the one with the smallest node
@@ -11,18 +10,7 @@ pub fn groups(scene: &Scene, among: &[NodeId]) -> Vec<Vec<NodeId>> {
     joined(among, open)
 }
 
-/// The groups that would be left of `among` if these links were cut too.
-pub fn groups_without(scene: &Scene, among: &[NodeId], cut: &[(NodeId, NodeId)]) -> Vec<Vec<NodeId>> {
-    let open = scene
-        .links
-        .iter()
-        .filter(|link| !(link.cut_ab && link.cut_ba))
-        .map(|link| (link.a, link.b))
-        .filter(|pair| !cut.contains(pair));
-    joined(among, open)
-}
-
-fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
+pub(crate) fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
     let mut groups: Vec<Vec<NodeId>> = among.iter().map(|id| vec![*id]).collect();
     for (a, b) in open {
         let of = |id| groups.iter().position(|group| group.contains(&id));
@@ -86,26 +74,10 @@ fn border(p: Point, q: Point, sites: &[(Point, usize)]) -> Option<(Point, Point)
     (high - low > 1e-6).then(|| (at(low), at(high)))
 }
 
-/// The links that a line from `from` to `to` crosses.
-pub fn crossed(scene: &Scene, from: Point, to: Point) -> Vec<(NodeId, NodeId)> {
-    scene.links.iter().filter(|link| is_crossed(link.way, from, to)).map(|link| (link.a, link.b)).collect()
-}
-
-/// Whether a line crosses a way, which is looked at in short pieces.
-fn is_crossed(way: Way, from: Point, to: Point) -> bool {
-    let at = |piece: u8| way.at(f64::from(piece) / 8.0);
-    (0..8).any(|piece| cross(at(piece), at(piece + 1), from, to))
-}
-
-fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
-    let side = |p: Point, q: Point, r: Point| (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
-    side(a, b, c) * side(a, b, d) < 0.0 && side(c, d, a) * side(c, d, b) < 0.0
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::SceneLink;
+    use crate::scene::{SceneLink, Way};
 
     fn square(cut: &[(u16, u16)]) -> Scene {
         let at =
@@ -144,7 +116,9 @@ mod tests {
     }
 
     #[test]
+    #[allow(deprecated)]
     fn a_line_down_the_middle_parts_left_from_right() {
+        use crate::scene::{crossed, groups_without};
         let (from, to) = (Point { x: 500.0, y: 50.0 }, Point { x: 510.0, y: 600.0 });
         let scene = square(&[]);
         let cut = crossed(&scene, from, to);

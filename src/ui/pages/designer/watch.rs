@@ -46,8 +46,8 @@ impl Watched {
             heading: Text::made(format!("What happens to {}", request.en), format!("{} 的经过", request.zh)),
             start: account.start,
             legend: Text::new(
-                "Grey dots are other messages. A busy worker has the colour of the part that it waits for. With the tools beside the stage you can add faults of your own.",
-                "灰点是别的消息。忙碌的工作线程，颜色与它在等的部件相同。用舞台旁的工具，还可以自己加入故障。",
+                "Grey dots are other messages. A busy worker has the colour of the part that it waits for. Press a part, a link or a message to add faults of your own.",
+                "灰点是别的消息。忙碌的工作线程，颜色与它在等的部件相同。按下部件、链路或消息，还可以自己加入故障。",
             ),
             sentences: account.sentences.into_iter().map(told).collect(),
             overview: incident

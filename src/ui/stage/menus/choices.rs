@@ -1,14 +1,20 @@
 //! The acts that a menu offers, for each kind of thing.
 
 use super::model::{Amount, Group, Item, Kind};
+use super::quick::main_timer;
 use super::words;
 use crate::i18n::{Lang, Text};
-use crate::scene::Scene;
-use crate::session::{LieChoice, Session, short};
-use crate::sim::{DiskFault, Input, Latency, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault, NodeId};
+use crate::scene::SceneNode;
+use crate::session::{LieChoice, RequestChoice, Session, short};
+use crate::sim::{DiskFault, Input, Latency, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
+use crate::ui::model::requests::addressed_to;
+use crate::ui::model::stage_tool::DELAY;
 use crate::ui::stage::Pick;
+use kit::session::Playable;
+
+static SEND_HERE: Text = Text::new("Send a request here", "把请求发到这里");
 
 /// Builds actions, each with the reason it is currently unavailable, if any.
 pub(super) struct Maker<'a> {
@@ -20,6 +26,10 @@ pub(super) struct Maker<'a> {
 impl Maker<'_> {
     fn act(&self, label: &Text, inputs: Vec<Input>) -> Item {
         self.named(label.get(self.lang).to_owned(), inputs)
+    }
+
+    pub(super) fn request(&self, ask: RequestChoice) -> Item {
+        self.act(&ask.label, vec![Input::Request(ask.node, ask.request)])
     }
 
     fn named(&self, label: String, inputs: Vec<Input>) -> Item {
@@ -61,45 +71,47 @@ pub(super) fn own_groups(make: &Maker<'_>, id: NodeId) -> Vec<Group> {
             asks.push(ask);
         }
     }
+    let here = addressed_to(make.session, name.unwrap_or_default());
+    let has_one_client = here.iter().all(|ask| ask.node == here[0].node);
+    let here = here.into_iter().map(|ask| {
+        if has_one_client {
+            return make.request(ask);
+        }
+        let label = [nodes[ask.node.index()].1.as_str(), make.lang.pick(": ", "："), ask.label.get(make.lang)].concat();
+        Item { label, ..make.request(ask) }
+    });
     vec![
-        Group {
-            title: &words::REQUESTS,
-            items: asks
-                .into_iter()
-                .map(|ask| make.act(&ask.label, vec![Input::Request(ask.node, ask.request)]))
-                .collect(),
-        },
+        Group { title: &SEND_HERE, items: here.collect() },
+        Group { title: &words::REQUESTS, items: asks.into_iter().map(|ask| make.request(ask)).collect() },
         lie_group(make, id),
     ]
 }
 
-/// Further actions on a node.
-pub(super) fn node_groups(make: &Maker<'_>, scene: &Scene, id: NodeId) -> Vec<Group> {
-    let node = scene.nodes.iter().find(|node| node.id == id);
-    let drifts = node.is_some_and(|node| node.drift_ppm != 0);
-    let is_faulty = node.is_some_and(|node| node.disk_faulty);
-    let timers = make.session.timers(id, make.lang);
-    let now = make.session.status().now;
+/// A node's settings with their present values, its disk, and the timers that its usual acts leave out.
+pub(super) fn node_groups(make: &Maker<'_>, node: &SceneNode) -> Vec<Group> {
+    let (id, now) = (node.id, make.session.status().now);
+    let (main, timers) = (main_timer(make, id), make.session.timers(id, make.lang).into_iter());
+    let timers =
+        timers.filter(|(.., timer)| main.as_ref().is_none_or(|(_, main)| main != timer)).map(|(at, label, timer)| {
+            make.named(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
+        });
+    let drift_percent = i64::from(node.drift_ppm / 10_000);
+    let settings = vec![
+        make.amount(
+            &words::SLOW_DOWN,
+            Amount { unit: "ms", value: whole_ms(node.slow), min: 0, max: 60_000, make: slow },
+        ),
+        make.amount(&words::SKEW, Amount { unit: "ms", value: 0, min: -600_000, max: 600_000, make: skew }),
+        make.amount(&words::DRIFT, Amount { unit: "%", value: drift_percent, min: -90, max: 900, make: drift }),
+    ];
     vec![
         Group {
             title: &words::FAULTS,
-            items: vec![
-                make.act(&words::WIPE, vec![Input::node(id, NodeFault::RestartWiped)]),
-                make.amount(&words::SLOW_DOWN, Amount { unit: "ms", value: 50, min: 1, max: 60_000, make: slow }),
-            ],
+            items: vec![make.act(&words::WIPE, vec![Input::node(id, NodeFault::RestartWiped)])],
         },
-        Group {
-            title: &words::TIMERS,
-            items: timers
-                .into_iter()
-                .map(|(at, label, timer)| {
-                    let label = format!("{label} ({})", short(at - now));
-                    make.named(label, vec![Input::FireTimer(id, timer)])
-                })
-                .collect(),
-        },
-        clock_group(make, id, drifts),
-        disk_group(make, id, is_faulty),
+        Group { title: &words::CLOCK, items: settings },
+        disk_group(make, id, node.disk_faulty),
+        Group { title: &words::TIMERS, items: timers.collect() },
     ]
 }
 
@@ -123,43 +135,37 @@ fn lie_group(make: &Maker<'_>, id: NodeId) -> Group {
     Group { title: &words::LIES, items: lies.map(act).collect() }
 }
 
-fn clock_group(make: &Maker<'_>, id: NodeId, drifts: bool) -> Group {
-    Group {
-        title: &words::CLOCK,
-        items: vec![
-            make.amount(&words::SKEW, Amount { unit: "ms", value: 500, min: -600_000, max: 600_000, make: skew }),
-            make.amount(&words::DRIFT, Amount { unit: "%", value: 10, min: -90, max: 900, make: drift }),
-            make.only(
-                make.act(&words::TRUE_RATE, vec![Input::node(id, NodeFault::Drift(0))]),
-                drifts,
-                &words::RUNS_TRUE,
-            ),
-        ],
-    }
-}
-
-/// Further actions on a link.
-pub(super) fn link_groups(make: &Maker<'_>) -> Vec<Group> {
-    let percent = |value, make| Amount { unit: "%", value, min: 0, max: 100, make };
+/// A link's settings, with the values that it has from one node to the other. Their inputs set both directions.
+pub(super) fn link_groups(make: &Maker<'_>, from: NodeId, to: NodeId) -> Vec<Group> {
+    let Some(now) = make.session.link_settings(from, to) else { return Vec::new() };
+    let percent = |ppm: u32, make| Amount { unit: "%", value: i64::from(ppm / 10_000), min: 0, max: 100, make };
+    let mean = match now.latency {
+        Latency::Fixed(mean) | Latency::Normal(mean, _) => mean,
+        Latency::Uniform(low, high) => Micros(low.0.midpoint(high.0)),
+        Latency::Exponential(least, tail) => least + tail,
+    };
     vec![Group {
         title: &words::QUALITY,
         items: vec![
-            make.amount(&words::LATENCY, Amount { unit: "ms", value: 100, min: 0, max: 60_000, make: latency }),
-            make.amount(&words::LOSS, percent(20, loss)),
-            make.amount(&words::DUPLICATION, percent(20, duplication)),
-            make.amount(&words::REORDERING, percent(50, reordering)),
+            make.amount(
+                &words::LATENCY,
+                Amount { unit: "ms", value: whole_ms(mean), min: 0, max: 60_000, make: latency },
+            ),
+            make.amount(&words::LOSS, percent(now.loss_ppm, loss)),
+            make.amount(&words::DUPLICATION, percent(now.duplication_ppm, duplication)),
+            make.amount(&words::REORDERING, percent(now.reordering_ppm, reordering)),
         ],
     }]
 }
 
-/// Further actions on a message.
-pub(super) fn message_groups(make: &Maker<'_>, id: MessageId) -> Vec<Group> {
-    let deliver = vec![Input::Message(id, MessageFault::DeliverNow)];
-    let later = Amount { unit: "ms", value: 50, min: 1, max: 60_000, make: delay };
-    vec![Group {
-        title: &words::FAULTS,
-        items: vec![make.act(&words::DELIVER, deliver), make.amount(&words::DELAY_MORE, later)],
-    }]
+/// The act on a message that takes a number.
+pub(super) fn message_groups(make: &Maker<'_>) -> Vec<Group> {
+    let later = Amount { unit: "ms", value: whole_ms(DELAY), min: 1, max: 60_000, make: delay };
+    vec![Group { title: &words::FAULTS, items: vec![make.amount(&words::DELAY, later)] }]
+}
+
+fn whole_ms(span: Micros) -> i64 {
+    i64::try_from((span.0 + 500) / 1_000).unwrap_or(i64::MAX)
 }
 
 fn of_node(pick: Pick, fault: NodeFault) -> Vec<Input> {

@@ -1,22 +1,38 @@
-//! Faults at the reader's hand: the menus of things on the stage, the toolbar, and its dialogs.
+//! Where the reader acts: the menus of things on the stage, the tray, and the panels that it opens.
 
 mod choices;
+mod controls;
 mod fields;
+mod link_menu;
 mod links;
-mod lists;
 pub mod model;
-mod panel;
+pub(in crate::ui) mod panel;
 mod partition;
 mod popover;
 mod quick;
 mod schedule;
-mod toolbar;
+mod tray;
 pub mod words;
 
+pub(in crate::ui) use controls::Acting;
 pub use links::LinksPanel;
-pub use lists::{ask_dialog, things_dialog};
 pub use model::{Menu, menu};
-pub use partition::PartitionPanel;
-pub use popover::Popover;
+pub(in crate::ui) use partition::partition_panel;
+pub(in crate::ui) use popover::Popover;
 pub use schedule::ScheduleDialog;
-pub use toolbar::{Facts, RoleRef, Tool, Toolbar};
+pub(in crate::ui) use tray::Tray;
+
+/// The panels that can be opened.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum Tool {
+    /// The panel of partitions, with which a line can be drawn.
+    Partition,
+    /// The panel for the behaviour of all links.
+    Links,
+    /// The panel of schedules.
+    Schedule,
+    /// Opens nothing: the tray lists the requests.
+    Ask,
+    /// Opens nothing: the tray lists what is on the stage.
+    Things,
+}

@@ -23,20 +23,19 @@ pub struct Menu {
     pub quick: Vec<Quick>,
     /// The actions specific to this item.
     pub own: Vec<Group>,
-    /// Further actions, shown on request.
+    /// Settings, and rarer acts.
     pub more: Vec<Group>,
 }
 
 impl Menu {
-    /// Shows at once, and first, the further acts that a task's text speaks of.
+    /// Puts first the further acts that a task's text speaks of.
     pub(in crate::ui) fn put_forward(mut self, task: &str, lang: Lang) -> Self {
         #[rustfmt::skip]
-        let keywords: [(&Text, [&[&str]; 2]); 5] = [
-            (&words::CLOCK, [&["clock"], &["时钟"]]),
+        let keywords: [(&Text, [&[&str]; 2]); 4] = [
+            (&words::CLOCK, [&["clock", "slow"], &["时钟", "变慢"]]),
             (&words::DISK, [&["disk", "next write"], &["磁盘", "写盘"]]),
-            (&words::FAULTS, [&["wipe", "slow down by", "delay by"], &["清空", "处理变慢"]]),
+            (&words::FAULTS, [&["wipe"], &["清空"]]),
             (&words::TIMERS, [&["timer"], &["定时器", "计时器"]]),
-            (&words::QUALITY, [&["latency"], &["延迟"]]),
         ];
         let task = task.to_ascii_lowercase();
         let is_named = |group: &Group| {
@@ -115,7 +114,7 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 detail: node_detail(session, node, lang),
                 quick: quick::of_node(&make, scene, id),
                 own: own_groups(&make, id),
-                more: node_groups(&make, scene, id),
+                more: node_groups(&make, node),
             }
         }
         Pick::Link(a, b) => {
@@ -125,9 +124,9 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 pick,
                 title: format!("{one} – {other}"),
                 detail: crate::ui::stage::words::link(link, (&one, &other), lang),
-                quick: quick::of_link(&make, link, (&one, &other)),
+                quick: quick::of_link(&make, link, (&one, &other)).into(),
                 own: Vec::new(),
-                more: link_groups(&make),
+                more: link_groups(&make, a, b),
             }
         }
         Pick::Message(id) => {
@@ -139,7 +138,7 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 detail: message.words.clone(),
                 quick: quick::of_message(&make, id),
                 own: Vec::new(),
-                more: message_groups(&make, id),
+                more: message_groups(&make),
             }
         }
     };

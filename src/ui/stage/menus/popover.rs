@@ -1,15 +1,13 @@
 //! A menu near the thing that it is of; a sheet from below on narrow screens.
 
-use super::model::{Amount, Group, Item, Kind, Menu};
-use super::quick::Quick;
+use super::controls::Acting;
+use super::link_menu::LinkActs;
+use super::model::{Group, Kind};
 use super::words;
-use crate::i18n::Lang;
 use crate::scene::decimal;
-use crate::sim::Input;
 use crate::ui::browser::focus::focus;
 use crate::ui::stage::{Pick, element_of};
 use gloo_events::EventListener;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{DomRect, Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -17,164 +15,66 @@ use yew::prelude::*;
 /// The menu's properties.
 #[derive(Properties, PartialEq)]
 pub struct PopoverProps {
-    /// The menu's contents.
-    pub menu: Rc<Menu>,
-    /// The language.
-    pub lang: Lang,
-    /// Something was chosen.
-    pub on_choose: Callback<Vec<Input>>,
-    /// It was left without a choice.
-    pub on_close: Callback<()>,
+    /// The run, and where choices go.
+    pub acting: Acting,
+    /// The thing.
+    pub pick: Pick,
 }
 
-/// The menu of one thing on the stage.
+/// The menu of one thing on the stage: all that can be done to it now.
 #[component]
-pub fn Popover(props: &PopoverProps) -> Html {
+pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
     let node = use_node_ref();
-    use_opened(node.clone(), props.menu.pick);
-    use_pressed_outside(node.clone(), props.on_close.clone());
+    use_opened(node.clone(), *pick);
+    use_pressed_outside(node.clone(), acting.on_close.clone());
     let on_key = {
-        let (node, close) = (node.clone(), props.on_close.clone());
+        let (node, close) = (node.clone(), acting.on_close.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &node, &close))
     };
-    let close = props.on_close.reform(|_: MouseEvent| ());
-    let (menu, lang) = (&*props.menu, props.lang);
-    let more = use_state(|| false);
-    let refused = use_state(|| None::<String>);
-    {
-        let node = node.clone();
-        use_effect_with((*more, menu.pick), move |(_, pick)| place(&node, *pick));
-    }
-    let open = {
-        let more = more.clone();
-        move |_: MouseEvent| more.set(!*more)
+    let Some(menu) = acting.menu(*pick).map(|menu| menu.put_forward(acting.task, acting.lang)) else {
+        return Html::default();
     };
-    let quick = menu.quick.iter();
-    let quick = quick.map(|quick| quick_button(quick, &props.on_choose, &refused));
-    let own = menu.own.iter().chain(menu.more.iter().filter(|_| *more));
+    let detail = menu
+        .detail
+        .strip_prefix(&[menu.title.as_str(), acting.lang.pick(", ", "，")].concat())
+        .unwrap_or(&menu.detail)
+        .to_owned();
+    let rest = match *pick {
+        Pick::Node(_) => menu.own.iter().chain(&menu.more).filter_map(|group| row(acting, *pick, group)).collect(),
+        Pick::Link(a, b) => html! { <LinkActs acting={acting.clone()} {a} {b} /> },
+        Pick::Message(_) => Html::default(),
+    };
     html! {
         <div ref={node} class="menu" role="dialog" aria-label={menu.title.clone()} onkeydown={on_key}>
             <header class="menu__title">
                 <h2>{ &menu.title }</h2>
-                <button type="button" class="btn btn--quiet btn--icon menu__close" onclick={close}
-                    aria-label={words::CLOSE.get(lang).to_owned()}>{ "×" }</button>
-                <p>{ &menu.detail }</p>
+                <p>{ detail }</p>
+                <button type="button" class="btn btn--quiet btn--icon menu__close" onclick={acting.on_close.reform(|_| ())}
+                    aria-label={words::CLOSE.get(acting.lang).to_owned()}>{ "×" }</button>
             </header>
-            <div class="menu__quick">{ for quick }</div>
-            <p class="menu__refused" role="status">{ (*refused).clone() }</p>
-            { for own.map(|group| section(group, menu.pick, lang, &props.on_choose)) }
-            <button type="button" class="menu__item menu__more" aria-expanded={more.to_string()} onclick={open}>
-                { words::MORE.get(lang) }
-            </button>
+            <div class="menu__quick">{ acting.usual_acts(&menu) }</div>
+            { rest }
         </div>
     }
 }
 
-/// A labelled icon button. If it is currently disabled, pressing it shows why.
-fn quick_button(quick: &Quick, on_choose: &Callback<Vec<Input>>, refused: &UseStateHandle<Option<String>>) -> Html {
-    let press = {
-        let (inputs, why) = (quick.inputs.clone(), quick.refused.clone());
-        let (choose, refused) = (on_choose.clone(), refused.setter());
-        move |_: MouseEvent| match &why {
-            None => choose.emit(inputs.clone()),
-            why => refused.set(why.clone()),
-        }
-    };
-    let hint = quick.refused.as_ref().unwrap_or(&quick.hint);
-    let hint = (!hint.is_empty()).then(|| hint.clone());
-    html! {
-        <button type="button" class="quick" onclick={press} title={hint.clone()} aria-description={hint}
-            aria-disabled={quick.refused.as_ref().map(|_| "true")}>
-            <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={quick.path} /></svg>
-            { &quick.label }
-        </button>
-    }
+fn row(acting: &Acting, pick: Pick, group: &Group) -> Option<Html> {
+    let first = group.items.iter().find(|item| item.refused.is_none())?;
+    // Fields have names of their own.
+    let has_heading = matches!(first.kind, Kind::Act(_)) && *group.title != words::FAULTS;
+    Some(html! {
+        <div class="menu__group">
+            if has_heading { <h3 class="menu__heading">{ group.title.get(acting.lang) }</h3> }
+            <div class="menu__acts">{ acting.items(pick, &group.items) }</div>
+        </div>
+    })
 }
 
-fn section(group: &Group, pick: Pick, lang: Lang, on_choose: &Callback<Vec<Input>>) -> Html {
-    let items = group.items.iter();
-    let items = items.map(|item| html! { <li>{ entry(item, pick, lang, on_choose.clone()) }</li> });
-    html! {
-        <section class="menu__group">
-            <h3 class="menu__heading">{ group.title.get(lang) }</h3>
-            <ul>{ for items }</ul>
-        </section>
-    }
-}
-
-fn entry(item: &Item, pick: Pick, lang: Lang, choose: Callback<Vec<Input>>) -> Html {
-    match &item.kind {
-        Kind::Act(inputs) => {
-            let inputs = inputs.clone();
-            let possible = item.refused.is_none();
-            let press = Callback::from(move |_: MouseEvent| {
-                if possible {
-                    choose.emit(inputs.clone());
-                }
-            });
-            html! {
-                <button type="button" class="menu__item" onclick={press}
-                    aria-disabled={item.refused.is_some().then_some("true")}>
-                    <span>{ &item.label }</span>{ reason(item) }
-                </button>
-            }
-        }
-        Kind::Amount(amount) => html! {
-            <AmountItem item={item.clone()} amount={*amount} {pick} {lang} {choose} />
-        },
-    }
-}
-
-fn reason(item: &Item) -> Html {
-    item.refused.as_ref().map(|reason| html! { <small class="menu__reason">{ reason }</small> }).unwrap_or_default()
-}
-
-#[derive(Properties, PartialEq)]
-struct AmountProps {
-    item: Item,
-    amount: Amount,
-    pick: Pick,
-    lang: Lang,
-    choose: Callback<Vec<Input>>,
-}
-
-/// An act with a number: a field and a button.
-#[component]
-fn AmountItem(props: &AmountProps) -> Html {
-    let field = use_node_ref();
-    let Amount { unit, value, min, max, make } = props.amount;
-    let submit = {
-        let (field, choose, pick) = (field.clone(), props.choose.clone(), props.pick);
-        let possible = props.item.refused.is_none();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = field.cast::<HtmlInputElement>().map(|field| field.value_as_number());
-            if let Some(number) = typed.filter(|number| number.is_finite() && possible) {
-                choose.emit(make(pick, (number as i64).clamp(min, max)));
-            }
-        })
-    };
-    html! {
-        <form class="menu__item menu__item--amount" onsubmit={submit}>
-            <label>
-                <span>{ &props.item.label }</span>
-                <input ref={field} type="number" value={value.to_string()} min={min.to_string()}
-                    max={max.to_string()} step="1" required=true />
-                <span>{ unit }</span>
-            </label>
-            <button type="submit" class="btn" aria-disabled={props.item.refused.is_some().then_some("true")}
-                aria-label={format!("{}: {}", words::APPLY.get(props.lang), props.item.label)}>
-                { words::APPLY.get(props.lang) }
-            </button>
-            { reason(&props.item) }
-        </form>
-    }
-}
-
-/// Focuses the first act of a menu when it opens, and gives the focus back when it closes.
+/// Places a menu and focuses its first act when it opens, and gives the focus back when it closes.
 #[hook]
 fn use_opened(node: NodeRef, pick: Pick) {
     use_effect_with(pick, move |pick| {
+        place(&node, *pick);
         if let Some(menu) = node.cast::<HtmlElement>()
             && let Some(first) = controls(&menu).get(1)
         {
@@ -214,15 +114,13 @@ fn place(menu: &NodeRef, pick: Pick) {
     let mut beside = [right + GAP, left - GAP - own.width()].into_iter();
     let beside = beside.find(|x| within(*x, own.width(), wide) == *x);
     let below = bottom + GAP;
-    let (x, y) = match beside {
-        Some(x) => (x, within(top - GAP, own.height(), high)),
-        None if below + own.height() < high => (within(left, own.width(), wide), below),
-        None => {
-            let above = top - GAP - own.height();
-            (within(left, own.width(), wide), above.max(GAP))
-        }
+    let (room_above, room_below) = (top - 2.0 * GAP, high - below - GAP);
+    let (x, y, room) = match beside {
+        Some(x) => (x, within(top - GAP, own.height(), high), high),
+        None if room_below >= own.height().min(room_above) => (within(left, own.width(), wide), below, room_below),
+        None => (within(left, own.width(), wide), f64::max(top - GAP - own.height(), GAP), room_above),
     };
-    for (name, value) in [("--menu-x", x), ("--menu-y", y)] {
+    for (name, value) in [("--menu-x", x), ("--menu-y", y), ("--menu-room", room)] {
         // A custom property takes any value.
         let _ = menu.style().set_property(name, &format!("{}px", decimal(value, 0)));
     }

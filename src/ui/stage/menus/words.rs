@@ -1,4 +1,4 @@
-//! The strings for the menus and the toolbar.
+//! The strings for the menus.
 
 use crate::i18n::Text;
 use crate::sim::NodeFault;
@@ -22,11 +22,11 @@ texts! {
     /// A group of a menu.
     DISK: "Its disk", "它的磁盘";
     /// A disk fault.
-    DISK_LIES: "Say that it writes, and only cache", "谎称已写入，只留在缓存里";
+    DISK_LIES: "Only cache writes", "写入只留在缓存";
     /// A disk fault.
     DISK_LOSES: "Lose the next write", "丢失下一次写入";
     /// A disk fault.
-    DISK_TEARS: "Crash in the middle of the next write", "在下一次写盘中途崩溃";
+    DISK_TEARS: "Crash during a write", "写盘中途崩溃";
     /// A cure.
     DISK_SOUND: "Repair the disk", "修好磁盘";
     /// Why the disk cannot be repaired.
@@ -43,34 +43,18 @@ texts! {
     CRASH: "Crash", "崩溃";
     /// A node fault.
     PAUSE: "Pause", "暂停";
-    /// A fault of a node or a link.
-    SLOW: "Slow", "变慢";
     /// A node fault.
     SLOW_DOWN: "Slow down by", "处理变慢";
-    /// A cure.
-    FULL_SPEED: "Full speed", "恢复速度";
     /// A cure.
     RESTART: "Restart", "重启";
     /// A node fault.
     CUT_OFF: "Cut off", "隔离";
-    /// A node fault that spares the links to clients.
-    CUT_FROM_SERVERS: "Cut off from servers", "与其他服务器隔离";
-    /// Its hint.
-    CLIENTS_STAY: "Clients still reach it.", "客户端仍然联系得上它。";
-    /// Says who is cut off.
-    WITH_CLIENTS: "with its clients", "连同它的客户端";
     /// A cure.
     RECONNECT: "Reconnect", "重新连接";
     /// Fires the election timer.
     TIME_OUT: "Time out now", "立即超时";
-    /// Makes a node lie.
-    LIE: "Lie", "说谎";
-    /// Ends that.
-    BE_HONEST: "Be honest", "恢复诚实";
     /// Fires a timer.
     FIRE: "Fire timer", "触发定时器";
-    /// Opens the rest of a menu.
-    MORE: "More", "更多";
     /// Where there is nothing to add.
     NOTHING: "", "";
     /// The effect of a crash.
@@ -79,20 +63,14 @@ texts! {
     FROM_DISK: "It starts again from its disk.", "从磁盘上的内容重新启动。";
     /// An analogy for a pause.
     LIKE_GC: "Like a long garbage collection: it notices nothing.", "如同长时间的垃圾回收：它自己毫无察觉。";
-    /// How slow a node gets.
-    SLOW_BY: "It handles everything {0} late.", "处理每件事都晚 {0}。";
-    /// The effect of isolating a node.
-    FROM_ALL: "Nothing reaches it, and nothing that it sends arrives.", "它收不到任何消息，发出的也都送不到。";
     /// A cure that loses the disk.
     WIPE: "Restart with a wiped disk", "清空磁盘后重启";
     /// A cure.
     RESUME: "Resume", "继续运行";
     /// A node fault.
-    SKEW: "Move the clock ahead by (negative: back)", "把时钟拨快（负数为拨慢）";
+    SKEW: "Move clock ±", "拨动时钟 ±";
     /// A node fault.
-    DRIFT: "Change its rate by (−90 to 900)", "改变走速（−90 到 900）";
-    /// A cure.
-    TRUE_RATE: "Restore the clock's speed", "恢复正常走时";
+    DRIFT: "Clock rate ±", "时钟走速 ±";
     /// A link fault.
     CUT: "Cut", "切断";
     /// How much of a link is cut or healed.
@@ -101,12 +79,6 @@ texts! {
     CUT_ONE_WAY: "Cut {0}→{1}", "切断 {0}→{1}";
     /// A cure.
     HEAL: "Heal", "恢复";
-    /// A link fault.
-    LOSSY: "Lossy", "丢包";
-    /// How slow a link gets.
-    LINK_SLOW: "Each message takes {0}.", "每条消息要走 {0}。";
-    /// How lossy a link gets.
-    LINK_LOSSY: "One message in five is lost.", "每五条消息丢失一条。";
     /// A link setting.
     LATENCY: "Latency", "延迟";
     /// A link setting.
@@ -119,8 +91,6 @@ texts! {
     DROP: "Drop", "丢弃";
     /// A message fault.
     DELAY: "Delay", "推迟";
-    /// How late a message gets.
-    DELAY_BY: "It arrives {0} later.", "晚 {0} 到达。";
     /// A message fault.
     DELAY_MORE: "Delay by", "推迟";
     /// A message fault.
@@ -137,37 +107,14 @@ texts! {
     APPLY: "Apply", "应用";
     /// Closes a menu.
     CLOSE: "Close", "关闭";
-    /// Why an act is not possible.
-    ALREADY_CUT: "It is already cut.", "它已经切断。";
-    /// Why an act is not possible.
-    NO_TIMER: "It has no running timer.", "它没有启动的定时器。";
-    /// Why an act is not possible.
-    RUNS_TRUE: "the speed is right", "走时正常";
-    /// On the toolbar.
+    /// In the tray.
     RESTART_ALL: "Restart all", "全部重启";
-    /// On the toolbar.
+    /// In the tray.
     LINKS_ALL: "Every link…", "所有链路…";
-    /// On the toolbar.
-    ASK: "Request…", "发起请求…";
-    /// On the toolbar.
-    THINGS: "List…", "列表…";
     /// Why a button is disabled.
     NONE_DOWN: "no node is down", "没有宕机的节点";
     /// Why a button is disabled.
     NONE_CUT: "no link is cut", "没有切断的链路";
-    /// The explanation of the dialog of partitions.
-    PARTITION_HELP: "Draw a line right across the stage: it cuts every link that it crosses.",
-        "在舞台上划一条线：它穿过的链路都会切断。";
-    /// The other way to part the network.
-    PARTITION_GROUPS: "Or choose who can reach whom. A node in no group keeps its links.",
-        "也可以选择分组：不同组的节点互相不可达，未分组的节点保持原有链路。";
-    /// No group.
-    NO_GROUP: "none", "不分组";
-    /// Why the dialog cannot be confirmed.
-    ONE_GROUP: "Put the nodes into at least two groups.", "请至少分成两组。";
-    /// Cuts the first group off in one direction.
-    ONE_WAY: "One way: the first group can still send, but hears nothing from the others.",
-        "单向：第一组仍能发出消息，但收不到其他组的消息。";
     /// The title of the dialog of schedules.
     SCHEDULE_TITLE: "Schedule a fault", "定时故障";
     /// A field.
@@ -194,23 +141,11 @@ texts! {
     SPREAD_NORMAL: "normally, by ¼ of the mean", "正态分布，标准差为均值的 ¼";
     /// A choice of that.
     SPREAD_TAIL: "with a long tail", "长尾";
-    /// The title of the dialog of requests.
-    ASK_TITLE: "Send a request", "发出请求";
-    /// Where the acts are that the toolbar lacks.
-    OWN_MENUS: "Press a node to pause it, or for its clock and its disk. Press a link to cut it one way.",
-        "要暂停节点，或改动它的时钟和磁盘，请按下节点。要单向切断链路，请按下链路。";
     /// When no client can ask anything.
     NO_REQUESTS: "No node can send a request now.", "现在没有可发出的请求。";
     /// After an act in the past; `{0}` is the name of the branch.
     BRANCHED: "You changed the past, so this is now {0}. The original run is still on the timeline.",
         "你改变了过去：现在是“{0}”。原来的运行保留在时间线上。";
-    /// After a line that crossed nothing.
-    NOTHING_CROSSED: "The line crossed no link. Draw it across the links that you want to cut.",
-        "这条线没有穿过任何链路。请划过要切断的链路。";
-    /// The title of the list.
-    THINGS_TITLE: "Everything on the stage", "舞台上的所有对象";
-    /// When nothing is in flight.
-    NO_MESSAGES: "No message is in flight.", "没有在途消息。";
 }
 
 /// A fault of a node, `{0}`, as an act.

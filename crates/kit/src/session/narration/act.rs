@@ -64,6 +64,7 @@ pub(super) fn acts(entries: &[Entry]) -> impl Iterator<Item = Gesture<'_>> {
 fn is_one_gesture(one: &Input, next: &Input) -> bool {
     match (one, next) {
         (Input::Partition(_) | Input::Cut(..), Input::Cut(..)) | (Input::Link(..), Input::Link(..)) => true,
+        (Input::Message(one, fault), Input::Message(other, same)) => one != other && fault == same,
         _ => is_repair(one) && is_repair(next),
     }
 }

@@ -51,7 +51,7 @@ impl Voice<'_> {
             Input::Cut(..) => self.cuts(act),
             Input::Heal(..) | Input::HealAll => self.repairs(act),
             Input::Link(links, _) => self.link_change(act, *links),
-            Input::Message(id, fault) => self.message_fault(*id, *fault, act.at()),
+            Input::Message(id, fault) => self.message_fault(*id, *fault, act),
             Input::FireTimer(id, timer) => {
                 let (name, timer) = (self.full_name(*id), self.run.state.world.timer(timer, lang).unwrap_or_default());
                 say!(lang, "fired a timer of {name} early: {timer}", "提前触发了 {name} 的“{timer}”")
@@ -256,13 +256,16 @@ impl Voice<'_> {
         }
     }
 
-    fn message_fault(self, id: MessageId, fault: MessageFault, at: Micros) -> String {
+    fn message_fault(self, id: MessageId, fault: MessageFault, act: Gesture<'_>) -> String {
         let lang = self.lang;
-        let named = self.sending(id, at).and_then(|(sent, from, to)| {
+        let named = self.sending(id, act.at()).and_then(|(sent, from, to)| {
             let (label, from, to) = (self.label(sent)?, self.name(from), self.name(to));
             Some(say!(lang, "“{label}” from {from} to {to}", " {from} 发给 {to} 的“{label}”"))
         });
-        let message = named.unwrap_or_else(|| say!(lang, "a message", "一条消息"));
+        let message = match act.0.len() {
+            1 => named.unwrap_or_else(|| say!(lang, "a message", "一条消息")),
+            count => say!(lang, "{count} messages", " {count} 条消息"),
+        };
         match fault {
             MessageFault::Drop => say!(lang, "dropped {message}", "丢弃了{message}"),
             MessageFault::Delay(by) => say!(lang, "delayed {message} by {}", "把{message}推迟了 {}", short(by)),

@@ -8,7 +8,7 @@ use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
 use engine::checks::Kind;
 use engine::i18n::{Lang, say};
-use engine::sim::{Micros, NodeId};
+use engine::sim::{LinkSettings, Micros, NodeId};
 
 /// These are no methods of [`Session`], so that each is loaded only with the part of the page that calls it.
 #[doc(hidden)]
@@ -27,6 +27,8 @@ pub trait Playable {
     fn conditions(&self, task: &str, lang: Lang) -> Vec<TaskCondition>;
     /// The time that the lesson's system takes to recover from a fault.
     fn pace(&self) -> Micros;
+    /// How the link from one node to another treats messages now.
+    fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings>;
 }
 
 impl Playable for dyn Session + '_ {
@@ -44,6 +46,10 @@ impl Playable for dyn Session + '_ {
 
     fn pace(&self) -> Micros {
         AnyRun::of(self).map_or(Micros::ZERO, AnyRun::pace)
+    }
+
+    fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings> {
+        Some(AnyRun::of(self)?.state.world.network().settings(from, to))
     }
 
     fn fork(&self) -> Option<Box<dyn Session>> {

@@ -10,6 +10,9 @@ use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 
+/// A later outcome reads the whole run several times a second, so a longer run shows that of the comparison.
+const LATER_RECORDS_MAX: u32 = 50_000;
+
 /// A suggested act.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SuggestionView {
@@ -79,6 +82,15 @@ pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option
 }
 
 impl Player {
+    /// The outcome of the shown side as it stands now, once a run with the learner's own acts has passed the comparison.
+    pub fn later_outcome(&self, run: &dyn Session, lang: Lang) -> Option<Outcome> {
+        let (run, (_, horizon)) = (any(run), self.times?);
+        let is_due = run.now > horizon && !self.acts.are_as_suggested() && run.state.at.records <= LATER_RECORDS_MAX;
+        is_due.then(|| {
+            self.setup.playground.outcome([&self.setup.starts[self.side].state, &run.state], run.trace(), lang)
+        })
+    }
+
     /// The playground as it stands.
     pub fn view(&self, run: &dyn Session, lang: Lang) -> PlaygroundView {
         let (plan, comparison) = (self.setup.plan(), self.comparison.as_ref());

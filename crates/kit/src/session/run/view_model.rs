@@ -3,7 +3,7 @@
 use super::any_run::AnyRun;
 use super::link::queries;
 use crate::board::{Card, Ending, Partition, Plate, Side, Staging, Trail, sides};
-use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Subject, Vital};
+use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Subject, Vital, groups};
 use crate::session::api::session::Session;
 use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{Head, Plain};
@@ -138,15 +138,21 @@ impl AnyRun {
     /// The sides of the partition on a stage, if its servers are parted. A client that no cut touches is drawn on one side
     /// all the same, so it gets a sign.
     pub(super) fn partition(&self, scene: &mut Scene, servers: &[NodeId], lang: Lang) -> Option<Partition> {
-        let side = |nodes: Vec<NodeId>| Side { verdict: self.state.world.side(&nodes, lang), nodes };
-        let sides = sides(scene, servers)?;
+        let sides = sides(scene, servers, &|from, to| self.state.world.network().cut(from, to).is_some())?;
+        let connected = groups(scene, servers);
+        let parts = |nodes: &[NodeId]| connected.iter().filter(|group| nodes.contains(&group[0])).count();
+        // A verdict is about nodes that reach one another.
+        let side = |nodes: Vec<NodeId>| Side {
+            verdict: self.state.world.side(&nodes, lang).filter(|_| parts(&nodes) == 1),
+            nodes,
+        };
         // Where each side hangs on one link, the marks of those cuts say more than a rift through other nodes' links.
         let is_cut =
             |link: &&SceneLink| link.cut_ab && link.cut_ba && servers.contains(&link.a) && servers.contains(&link.b);
         let script = self.branch().script.before(self.state.at.steps).0;
         let mut since_heal = script.iter().rev().take_while(|entry| entry.input != Input::HealAll);
         let is_meant = since_heal.any(|entry| matches!(entry.input, Input::Partition(_)));
-        if !is_meant && scene.links.iter().filter(is_cut).count() < sides.len() {
+        if !is_meant && scene.links.iter().filter(is_cut).count() < sides.iter().map(|side| parts(side)).sum() {
             return None;
         }
         let is_free = |id: NodeId| {

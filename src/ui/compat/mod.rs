@@ -11,6 +11,9 @@ macro_rules! modules {
     )*};
 }
 
+#[cfg(target_arch = "wasm32")]
+pub mod menus;
+
 pub use crate::homework::course;
 
 modules! {
@@ -38,7 +41,6 @@ modules! {
     keys { lesson_page::keys::*, browser::focus::{leave_after_pointer, leave_list_after_pointer} }
     live { widgets::live_region::* }
     map { site::map::* }
-    menus { stage::menus::* }
     moment { browser::resume::* }
     named { stage::terms::* }
     notices { widgets::notices::* }

@@ -1,0 +1,153 @@
+//! A partition while it is being chosen: one side, and all other nodes.
+
+use crate::scene::{Point, SceneLink};
+use crate::sim::{Input, NodeId};
+use kit::board::intersection;
+
+/// A stroke is a loop if the gap between its ends is less than this part of its length.
+const LOOP_GAP: f64 = 0.3;
+/// The direction of a stroke's end is measured over so many pixels, since a hand slips as it lets go.
+const END_PX: f64 = 40.0;
+/// Further than any stage is wide.
+const FAR_PX: f64 = 10_000.0;
+/// Nodes without a link are cut apart too, since they may get one later. In a crowd, that would take thousands of inputs.
+const PAIRS_MAX: usize = 200;
+
+/// Each node, with its name and whether it is a server.
+type Nodes = [(NodeId, String, bool)];
+
+/// How the sides are cut apart.
+#[derive(Copy, Clone, Default, PartialEq, Debug)]
+pub struct Options {
+    /// Clients are on neither side, and reach both.
+    pub spares_clients: bool,
+    /// The chosen side hears nothing, but can still send.
+    pub is_one_way: bool,
+    /// Earlier cuts stay, which can make a third group.
+    pub keeps_cuts: bool,
+}
+
+/// What the reader has chosen so far.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct PartitionDraft {
+    pub side: Vec<NodeId>,
+    pub options: Options,
+}
+
+impl PartitionDraft {
+    /// Moves a node to the other side. A client that was on neither goes to the chosen one.
+    pub fn toggle(&mut self, id: NodeId, nodes: &Nodes) {
+        let [chosen, others] = self.sides(nodes);
+        self.options.spares_clients &= chosen.contains(&id) || others.contains(&id);
+        self.side.retain(|other| *other != id);
+        self.side.extend((!chosen.contains(&id)).then_some(id));
+    }
+
+    /// The chosen side, and the other.
+    pub fn sides(&self, nodes: &Nodes) -> [Vec<NodeId>; 2] {
+        let sided = nodes.iter().filter(|(.., is_server)| *is_server || !self.options.spares_clients);
+        let (chosen, others) = sided.map(|(id, ..)| *id).partition(|id| self.side.contains(id));
+        [chosen, others]
+    }
+
+    /// The inputs that make it so; none if a side is empty.
+    pub fn inputs(&self, nodes: &Nodes, links: &[SceneLink]) -> Vec<Input> {
+        let ([chosen, others], Options { spares_clients, is_one_way, keeps_cuts }) = (self.sides(nodes), self.options);
+        if chosen.is_empty() || others.is_empty() {
+            return Vec::new();
+        }
+        // `Input::Partition` heals the links within its groups, and no others.
+        let has_cuts = links.iter().any(|link| link.cut_ab || link.cut_ba);
+        let heal = (has_cuts && !keeps_cuts && (spares_clients || is_one_way)).then_some(Input::HealAll);
+        if !is_one_way && !keeps_cuts {
+            return heal.into_iter().chain([Input::Partition(vec![chosen, others])]).collect();
+        }
+        let is_wanted = |(from, to): &(NodeId, NodeId)| match links
+            .iter()
+            .find(|it| (it.a, it.b) == (*from.min(to), *from.max(to)))
+        {
+            Some(link) => !(keeps_cuts && if link.a == *from { link.cut_ab } else { link.cut_ba }),
+            None => chosen.len() * others.len() <= PAIRS_MAX,
+        };
+        let inward = others.iter().flat_map(|from| chosen.iter().map(move |to| (*from, *to)));
+        let ways = inward.flat_map(|(from, to)| [Some((from, to)), (!is_one_way).then_some((to, from))]).flatten();
+        heal.into_iter().chain(ways.filter(is_wanted).map(|(from, to)| Input::Cut(from, to))).collect()
+    }
+}
+
+/// The nodes whose centres a stroke encloses. An open stroke goes straight on at both ends, and gives its smaller side.
+pub fn side_of_stroke(stroke: &[Point], centres: &[(NodeId, Point)]) -> Vec<NodeId> {
+    let (&[first, .., last], Some((_, origin))) = (stroke, centres.first()) else {
+        return Vec::new();
+    };
+    let parted_from = |place: Point, path: &[Point]| -> (Vec<NodeId>, Vec<NodeId>) {
+        // Off the whole pixels on which a stroke's corners lie.
+        let place = Point { x: place.x + 0.013, y: place.y + 0.017 };
+        let (mut beyond, mut beside) = (Vec::new(), Vec::new());
+        for (id, centre) in centres {
+            let crossings = path.windows(2).filter_map(|ends| intersection((place, *centre), (ends[0], ends[1])));
+            if crossings.count() % 2 == 1 { &mut beyond } else { &mut beside }.push(*id);
+        }
+        (beyond, beside)
+    };
+    let length: f64 = stroke.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
+    if first.distance(last) <= LOOP_GAP * length {
+        return parted_from(Point { x: -FAR_PX, y: -FAR_PX }, &[stroke, &[first]].concat()).0;
+    }
+    let beyond = |end: Point, inner: Point| inner.toward(end, FAR_PX / inner.distance(end));
+    let before = beyond(first, *stroke.iter().find(|at| at.distance(first) > END_PX).unwrap_or(&last));
+    let after = beyond(last, *stroke.iter().rfind(|at| at.distance(last) > END_PX).unwrap_or(&first));
+    let (one, other) = parted_from(*origin, &[&[before], stroke, &[after]].concat());
+    if one.len() < other.len() { one } else { other }
+}
+
+#[cfg(all(test, not(feature = "split")))]
+mod tests {
+    use super::*;
+    use crate::i18n::Lang;
+    use crate::sim::Micros;
+
+    #[test]
+    fn a_stroke_chooses_the_nodes_on_its_smaller_side_however_it_bends() {
+        let at = |(x, y): &(i32, i32)| Point { x: f64::from(*x), y: f64::from(*y) };
+        // Three in the upper row, and two below the first and the last.
+        let centres = [(100, 100), (300, 100), (500, 100), (100, 300), (500, 300)];
+        let centres: Vec<_> = (0..).map(NodeId).zip(centres.iter().map(at)).collect();
+        let check = |stroke: &[(i32, i32)], expect: &[u16]| {
+            let side = side_of_stroke(&stroke.iter().map(at).collect::<Vec<_>>(), &centres);
+            assert_eq!(side.iter().map(|id| id.0).collect::<Vec<_>>(), expect, "{stroke:?}");
+        };
+        check(&[(200, 50), (200, 100), (200, 150)], &[0, 3]);
+        check(&[(400, 20), (400, 200), (200, 200), (200, 380)], &[2, 4]);
+        check(&[(200, 20), (200, 200), (400, 200), (400, 20)], &[1]);
+        check(&[(50, 50), (550, 50), (550, 150), (50, 150), (50, 80)], &[0, 1, 2]);
+        check(&[(20, 0), (20, 400)], &[]);
+        check(&[(20, 0)], &[]);
+    }
+
+    #[test]
+    fn a_second_partition_replaces_the_first_unless_its_cuts_are_kept() {
+        let check = |options: Options, expect: &str| {
+            let raft = crate::lessons::find("raft").unwrap();
+            let params = raft.first_params().with_each(raft.params, &[("nodes", 3)]).unwrap();
+            let mut run = (raft.open)(params, 1).unwrap();
+            for (id, options) in [(NodeId(0), Options::default()), (NodeId(1), options)] {
+                let mut draft = PartitionDraft { side: Vec::new(), options };
+                let (nodes, links) = (run.nodes(), run.scene(Micros::ZERO, Lang::En).links);
+                assert_eq!(draft.inputs(&nodes, &links), []);
+                draft.toggle(id, &nodes);
+                draft.inputs(&nodes, &links).into_iter().for_each(|input| run.inject(input).unwrap());
+            }
+            let links = run.scene(Micros::ZERO, Lang::En).links;
+            let sign = |link: &SceneLink| ["", "<", ">", "|"][2 * usize::from(link.cut_ab) + usize::from(link.cut_ba)];
+            let cuts = links.iter().filter(|it| !sign(it).is_empty()).map(|it| format!("{}{}{}", it.a, sign(it), it.b));
+            assert_eq!(cuts.collect::<Vec<_>>().join(" "), expect, "{options:?}");
+        };
+        let usual = Options::default();
+        // Node 4 is the client.
+        check(usual, "1|2 2|3 2|4");
+        check(Options { spares_clients: true, ..usual }, "1|2 2|3");
+        check(Options { is_one_way: true, ..usual }, "1>2 2<3 2<4");
+        check(Options { keeps_cuts: true, ..usual }, "1|2 1|3 1|4 2|3 2|4");
+    }
+}

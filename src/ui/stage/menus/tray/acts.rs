@@ -1,0 +1,92 @@
+//! The last row of the tray: the acts on what is chosen, or else on the whole network.
+
+use super::super::controls::Acting;
+use super::super::{Tool, words};
+use super::{Chosen, Parts};
+use crate::i18n::fill;
+use crate::scene::Vital;
+use crate::sim::{Input, MessageId, NodeFault, NodeId, Target};
+use crate::strings::Strings;
+use crate::strings::values::input_error;
+use crate::ui::stage::Pick;
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+impl Parts<'_> {
+    pub(super) fn acts(&self) -> Html {
+        let (kind, name, acts) = match &self.chosen {
+            Chosen::Network => ("network", self.acting.strings().network.to_owned(), Some(self.on_network())),
+            Chosen::Node(id) => ("node", self.acting.name(*id), self.on_node(*id)),
+            Chosen::Messages(ids, name) => ("messages", name.clone(), self.on_messages(ids)),
+        };
+        html! {
+            <div class="tray__acts" data-of={kind} role="group" aria-label={name.clone()}>
+                <b>{ name }</b>
+                { acts }
+                if self.chosen != Chosen::Network {
+                    <button type="button" class="btn btn--quiet btn--icon" aria-label={words::CLOSE.get(self.acting.lang)}
+                        onclick={self.on_choose.reform(|_| Chosen::Network)}>{ icon(Sign::Close) }</button>
+                }
+            </div>
+        }
+    }
+
+    fn on_node(&self, id: NodeId) -> Option<Html> {
+        let acting = self.acting;
+        Some(html! {
+            <>
+                { acting.usual_acts(&acting.menu(Pick::Node(id))?) }
+                <button type="button" class="btn" aria-haspopup="dialog" onclick={acting.on_menu.reform(move |_| Pick::Node(id))}>
+                    { acting.strings().full_menu }
+                </button>
+            </>
+        })
+    }
+
+    /// The acts on the first message, each of which is done to all.
+    fn on_messages(&self, ids: &[MessageId]) -> Option<Html> {
+        let menu = ids.iter().find_map(|id| self.acting.menu(Pick::Message(*id)))?;
+        let (ids, on_inputs, on_choose) = (ids.to_vec(), self.acting.on_inputs.clone(), self.on_choose.clone());
+        let on_inputs = Callback::from(move |inputs: Vec<Input>| {
+            if let [Input::Message(_, fault)] = inputs[..] {
+                on_inputs.emit(ids.iter().map(|id| Input::Message(*id, fault)).collect());
+                on_choose.emit(Chosen::Network);
+            }
+        });
+        Some(Acting { on_inputs, ..self.acting.clone() }.usual_acts(&menu))
+    }
+
+    /// These keep their places, so one that is not possible says why.
+    fn on_network(&self) -> Html {
+        let (acting, lang) = (self.acting, self.acting.lang);
+        let (run, scene, strings) = (acting.run.0.borrow(), &acting.staging.scene, Strings::of(lang));
+        let act = |label: &str, role: &'static str, inputs: Vec<Input>, refused: Option<&'static str>| {
+            html! {
+                <button type="button" class="btn" data-role={role} onclick={refused.is_none().then(|| acting.press(inputs))}
+                    title={refused} aria-disabled={refused.map(|_| "true")}>{ label.to_owned() }</button>
+            }
+        };
+        let opener = |label: &'static str, onclick: Callback<MouseEvent>| {
+            html! { <button type="button" class="btn" aria-haspopup="dialog" {onclick}>{ label }</button> }
+        };
+        let crashes = run.roles().iter().map(|role| {
+            let crash = Input::Node(Target::Role(role.role), NodeFault::Crash);
+            let refused = run.check(&crash).err().map(|error| input_error(strings, error));
+            act(&fill(strings.actions().crash_role, &[role.label.get(lang)]), "crash-role", vec![crash], refused)
+        });
+        let down = scene.nodes.iter().filter(|node| node.vital == Vital::Down);
+        let restarts: Vec<Input> = down.map(|node| Input::node(node.id, NodeFault::Restart)).collect();
+        let none_down = restarts.is_empty().then(|| words::NONE_DOWN.get(lang));
+        let none_cut = scene.links.iter().all(|link| !link.cut_ab && !link.cut_ba).then(|| words::NONE_CUT.get(lang));
+        html! {
+            <>
+                { opener(strings.actions().partition, acting.on_side.reform(|_| Vec::new())) }
+                { act(strings.actions().heal_all, "heal-all", vec![Input::HealAll], none_cut) }
+                { for crashes }
+                { act(words::RESTART_ALL.get(lang), "restart-all", restarts, none_down) }
+                { opener(words::LINKS_ALL.get(lang), acting.on_panel.reform(|_| Tool::Links)) }
+                { opener(strings.actions().chaos, acting.on_panel.reform(|_| Tool::Schedule)) }
+            </>
+        }
+    }
+}
