@@ -50,6 +50,12 @@ pub fn runs(full: u64) -> u64 {
     }
 }
 
+/// How many of many recorded cases are checked: as [`seeds`] of `count`, but all with `NETSPLIT_SWEEP`.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn sample(count: u64) -> u64 {
+    if is_set("NETSPLIT_SWEEP") { u64::MAX } else { seeds(count) }
+}
+
 /// The cases that a sweep runs, as [`seeds`] counts them: all, or the last twentieth.
 pub fn share<T>(mut cases: Vec<T>) -> Vec<T> {
     let count = seeds(cases.len() as u64) as usize;

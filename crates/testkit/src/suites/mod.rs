@@ -23,6 +23,9 @@ pub mod drive;
 mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod marks;
 pub mod measure;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod play;
@@ -105,6 +108,8 @@ macro_rules! lesson_tests {
             legend:
                 every_message_is_in_the_legend_once_and_every_line_is_of_a_message,
                 what_words_name_is_on_the_stage_in_both_languages;
+            marks:
+                tasks_are_solved_at_their_recorded_steps;
             measure:
                 experiments_give_the_numbers_that_are_recorded,
                 another_seed_gives_other_numbers_where_chance_has_a_part,

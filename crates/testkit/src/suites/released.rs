@@ -50,6 +50,10 @@ const COUNTS: &[(&str, [usize; RELEASES.len()])] = &[
     ("voting", [32, 32, SAME, SAME, SAME]),
 ];
 
+pub(super) fn is_released(entry: &Tested) -> bool {
+    COUNTS.iter().any(|(id, _)| *id == entry.about.id)
+}
+
 pub fn released_links_replay_to_their_digests_and_solve_their_tasks(entry: &Tested) {
     let counts = COUNTS.iter().find(|(id, _)| *id == entry.about.id);
     let counts = counts.map(|(_, counts)| *counts).unwrap_or_default();

@@ -1,0 +1,90 @@
+//! The step at which each task is solved in recorded runs. Marks depend on it, so a lesson's `solved.txt` never changes.
+//!
+//! | row | holds |
+//! | --- | --- |
+//! | `run LINK TASK=STEP …` | a task's script or a released link, with each task that has its settings |
+//! | `varied LINK TASK STEP …` | the random variations of a task's script, one for each seed from 0 |
+//!
+//! The step `-` means that the task is not solved. Wholly random runs would solve almost none, whereas variations of a
+//! solution lie on both sides of its goal.
+
+use crate::Tested;
+use crate::seeds::sample;
+use engine::sim::{Input, Micros, NodeFault, Random};
+use kit::session::Session;
+
+/// Outside a long sweep, so many variations of each script are played.
+const VARIATIONS: u64 = 3;
+/// A variation takes at most twice the steps of its script, and so many more.
+const STEPS_EXTRA: u32 = 500;
+
+pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
+    let rows = entry.rows("solved.txt");
+    assert_eq!(rows.is_empty(), !super::released::is_released(entry), "a released lesson has solved.txt");
+    for row in &rows {
+        let words: Vec<&str> = row.split(' ').collect();
+        let run = (entry.open_link)(words[1]).unwrap_or_else(|error| panic!("{row}: {error:?}"));
+        match words[..] {
+            ["run", link, ref tasks @ ..] => {
+                for (task, step) in tasks.iter().map(|it| it.split_once('=').expect("a task has its step")) {
+                    assert_eq!(solved_at(&*run, task), step, "{task} in {link}");
+                }
+            }
+            ["varied", _, task, ref steps @ ..] => {
+                for (seed, step) in (0..sample(VARIATIONS)).zip(steps) {
+                    let varied = varied(entry, &*run, seed);
+                    assert_eq!(solved_at(&*varied, task), *step, "{task} in {:?}", varied.link());
+                }
+            }
+            _ => panic!("solved.txt: {row}"),
+        }
+    }
+}
+
+fn solved_at(run: &dyn Session, id: &str) -> String {
+    let task = run.tasks().into_iter().find(|task| task.id == id && task.fits);
+    let task = task.unwrap_or_else(|| panic!("the run no longer counts for {id}"));
+    task.solved.map_or_else(|| "-".to_owned(), |step| step.to_string())
+}
+
+/// The run with one to three changes to its acts, and half as long again. Changing this would void every record.
+fn varied(entry: &Tested, original: &dyn Session, seed: u64) -> Box<dyn Session> {
+    let (mut random, end) = (Random::stream(seed, original.digest()), original.status());
+    let mut acts: Vec<(Micros, Input)> = original.script().0.into_iter().map(|act| (act.at, act.input)).collect();
+    for _ in 0..=random.below(3) {
+        change(&mut acts, original, &mut random);
+    }
+    acts.sort_by_key(|(at, _)| *at);
+    let mut run = (entry.open)(original.params().clone(), original.seed() + seed % 3).expect("its link has opened");
+    run.set_questions(false);
+    run.set_violation_stops(false);
+    let steps_left = |run: &dyn Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);
+    for (at, input) in acts {
+        run.advance(at, steps_left(&*run));
+        // A change may have made it impossible.
+        let _ = run.inject(input);
+    }
+    run.advance(end.now + Micros(end.now.0 / 2), steps_left(&*run));
+    run
+}
+
+/// Leaves an act out, moves or repeats one, or adds a fault, which is mostly cured later.
+fn change(acts: &mut Vec<(Micros, Input)>, original: &dyn Session, random: &mut Random) {
+    let (nodes, end) = (original.nodes(), original.status().now);
+    let place = random.below(acts.len().max(1) as u64) as usize;
+    let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize].0);
+    let at = random.span(Micros::ZERO, end);
+    let lasts = Micros(end.0 >> random.below(8));
+    let of_node = |fault, cure| [(at, Input::node(one, fault)), (at + lasts, Input::node(one, cure))];
+    match (random.below(10), acts.get(place).cloned()) {
+        (0 | 1, Some(_)) => drop(acts.remove(place)),
+        (2, Some(_)) => acts[place].0 = at,
+        (3, Some(_)) => acts[place].0 += lasts,
+        (4, Some((_, input))) => acts.push((at, input)),
+        (5, _) => acts.extend(of_node(NodeFault::Pause, NodeFault::Resume)),
+        (6, _) => acts.extend(of_node(NodeFault::Crash, NodeFault::RestartWiped)),
+        (7, _) => acts.extend(of_node(NodeFault::Slow(lasts), NodeFault::Slow(Micros::ZERO))),
+        (8, _) => acts.extend([(at, Input::Cut(one, other)), (at + lasts, Input::Heal(one, other))]),
+        _ => acts.extend(of_node(NodeFault::Crash, NodeFault::Restart)),
+    }
+}
