@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn a_document_one_over_its_maximum_length_is_caught() {
         for (path, unit, most, rule) in
-            [("ARCHITECTURE.md", "word ", 2_700, LONG_ARCHITECTURE), ("CHANGELOG.md", "a line\n", 200, LONG_CHANGELOG)]
+            [("ARCHITECTURE.md", "word ", 2_700, LONG_ARCHITECTURE), ("CHANGELOG.md", "a line\n", 220, LONG_CHANGELOG)]
         {
             assert_eq!(in_prose(path, &unit.repeat(most)), []);
             let long = unit.repeat(most + 1);
