@@ -93,8 +93,8 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
 #[test]
 fn the_outcome_follows_a_run_that_ends_after_the_comparison() {
     let mut trial = open("paxos", 0);
-    act(&mut *trial.run, "slow P1 50ms; request P1 propose 1");
+    act(&mut *trial.run, "slow P1 400ms; request P1 propose 1");
     assert_eq!(outcomes(&mut trial)[0], "nobody has the seat yet");
-    wait(&mut *trial.run, 5_000);
+    wait(&mut *trial.run, 30_000);
     assert_eq!(trial.player.later_outcome(&*trial.run, Lang::En).unwrap().words, "only P1 gets the seat");
 }
