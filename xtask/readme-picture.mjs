@@ -21,6 +21,7 @@ const PAUSE_MS = 2_500;
 const PICTURES_MAX = 200;
 /** The colour of pixels that stay as they were. */
 const CLEAR = 255;
+const EXACT_COLOURS = 16;
 
 const [dist, out] = process.argv.slice(2);
 if (!dist || !out) {
@@ -102,6 +103,18 @@ async function shoot(page, delay) {
 }
 
 /**
+ * @param {Uint32Array} pixels
+ * @param {number} count
+ * @returns {number[]} The colours that most pixels have.
+ */
+function commonest(pixels, count) {
+  /** @type {Map<number, number>} */
+  const counts = new Map();
+  for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]).slice(0, count).map(([pixel]) => pixel);
+}
+
+/**
  * Adds the pixels that have changed.
  * @param {Buffer} png
  * @param {number} delay In milliseconds.
@@ -109,9 +122,12 @@ async function shoot(page, delay) {
 function add(png, delay) {
   const bytes = new Uint8Array(PNG.sync.read(png).data);
   const pixels = new Uint32Array(bytes.buffer);
-  const palette = gifenc.quantize(bytes, CLEAR);
+  // Quantizing would tint the page's large pale areas, so their colours are kept as they are.
+  const exact = commonest(pixels, EXACT_COLOURS);
+  const palette = [...exact.map((pixel) => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]), ...gifenc.quantize(bytes, CLEAR - exact.length)];
   /** @type {Uint8Array} */
-  const indexed = gifenc.applyPalette(bytes, palette);
+  const nearest = gifenc.applyPalette(bytes, palette);
+  const indexed = nearest.map((colour, at) => (exact.includes(pixels[at]) ? exact.indexOf(pixels[at]) : colour));
   const changed = indexed.map((colour, at) => (shown?.[at] === pixels[at] ? CLEAR : colour));
   while (palette.length <= CLEAR) palette.push([0, 0, 0]);
   gif.writeFrame(changed, SCREEN.width, SCREEN.height, { palette, delay, transparent: true, transparentIndex: CLEAR, dispose: 1 });
