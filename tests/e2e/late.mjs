@@ -22,6 +22,15 @@ function holdChunks() {
   };
 }
 
+function holdMenus() {
+  const released = new Promise((release) => (globalThis.release = release));
+  const { fetch } = globalThis;
+  globalThis.fetch = async (what, ...rest) => {
+    if (/\/tools-\w+\.wasm$/.test(what)) await released;
+    return fetch(what, ...rest);
+  };
+}
+
 const release = (page) => page.evaluate(() => globalThis.release());
 
 /** Presses the first control that is not among `done`, without pointing at it. Gives its name; `null` if none is left. */
@@ -67,17 +76,11 @@ const everyControl = (screen) => async (visits) => {
 };
 
 /** Begins Raft's story without questions. */
-async function begun(visits) {
-  const lesson = await visits.visit({ ...FIRST, clock: true });
+async function begun(visits, options) {
+  const lesson = await visits.visit({ ...FIRST, clock: true, ...options });
   await lesson.page.locator('.story__ask input').evaluate((box) => box.click());
   await lesson.page.locator('.story__onward').evaluate((button) => button.click());
   return lesson;
-}
-
-/** Waits for a leader and crashes it. */
-async function crashLeader(lesson) {
-  await lesson.toLeader();
-  await lesson.page.locator('[data-role=crash-role]').dispatchEvent('click');
 }
 
 export default {
@@ -103,7 +106,10 @@ export default {
   async 'a solved task is kept with its run'(visits) {
     const lesson = await begun(visits);
     const { page } = lesson;
-    await crashLeader(lesson);
+    const leader = await lesson.toLeader();
+    // Unlike a menu, the tool Crash needs no further chunk.
+    await page.keyboard.press('k');
+    await lesson.thing(leader.id).press('Enter');
     await lesson.toLeader();
     await page.waitForFunction(() => localStorage.getItem('netsplit.solved.raft'));
     await release(page);
@@ -111,9 +117,17 @@ export default {
   },
 
   async 'a stuck story offers its repair'(visits) {
-    const lesson = await begun(visits);
-    for (let crash = 0; crash < 3; crash++) await crashLeader(lesson);
+    const lesson = await begun(visits, { before: undefined });
+    for (let crash = 0; crash < 3; crash++) {
+      await lesson.thing((await lesson.toLeader()).id).press('Enter');
+      await (await lesson.offer('Crash')).click();
+    }
+    // A reload brings back the run, but not the menus, whose chunk finds the repairs.
+    await lesson.page.addInitScript(holdMenus);
+    await lesson.page.reload();
+    await lesson.page.waitForSelector(APP);
     for (let press = 0; press < 9 && !(await lesson.page.getByText('cannot continue').count()); press++) await lesson.onward();
+    assert.equal(await lesson.page.getByText('cannot continue').count(), 1);
     await release(lesson.page);
     await lesson.button('Repair it and go on').waitFor();
   },

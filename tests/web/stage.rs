@@ -272,8 +272,8 @@ async fn the_limit_of_a_run_is_named_by_what_meets_it() {
     assert!(run.borrow().status().at_limit);
     let page = mount(run).await;
 
-    for name in ["Run", "Step", "Next event worth seeing"] {
-        let button = page.find(&format!(".lesson__controls [aria-label='{name}']"));
+    for name in ["[aria-label=Run]", "[aria-label=Step]", "[data-role=skip]"] {
+        let button = page.find(&format!(".lesson__controls {name}"));
         let title = button.get_attribute("title").unwrap_or_default();
         assert!(title.contains("150,000 steps"), "{name}: {title}");
     }

@@ -64,8 +64,9 @@ impl LessonPage {
             return html! { <>{ self.steps(status, None) }{ self.paces() }</> };
         }
         let strings = PlayStrings::of(self.lang());
+        let title = if status.at_limit { self.prefs.strings().at_limit } else { strings.skip_hint };
         let skip = html! {
-            <button type="button" class="btn btn--quiet" data-role="skip" title={strings.skip_hint}
+            <button type="button" class="btn btn--quiet" data-role="skip" {title}
                 onclick={self.links.play.reform(|_| PlayAct::Skip)}>{ icon(Sign::Next) }<span>{ strings.skip }</span></button>
         };
         self.steps(status, Some(skip))

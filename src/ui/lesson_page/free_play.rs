@@ -112,7 +112,9 @@ impl LessonPage {
 
     fn skip(&mut self, ctx: &Context<Self>) {
         let unsettled = self.free.playground.as_ref().filter(|view| view.outcomes.is_none());
-        if self.free.armed.is_some() {
+        if self.data.status.as_ref().is_some_and(|status| status.at_limit) {
+            self.tell_end(Advance::Limit);
+        } else if self.free.armed.is_some() {
             // A skip would pass the message that is awaited.
             self.play();
         } else if let Some(horizon) = unsettled.and_then(|view| view.horizon) {
