@@ -25,7 +25,7 @@ const browser = await launch();
 const rows = {};
 for (const id of process.argv.length > 2 ? process.argv.slice(2) : LESSONS.map(({ id }) => id)) {
   const lesson = await new Visits(browser, site.address).visit({ ...LAPTOP, path: `#/lesson/${id}`, smooth: true, clock: true });
-  await lesson.page.keyboard.press('k');
+  await lesson.page.keyboard.press('l');
   await lesson.fastest();
   const isLate = (steps) => {
     const { step, playing } = document.querySelector('[data-role=run]').dataset;
@@ -33,6 +33,7 @@ for (const id of process.argv.length > 2 ? process.argv.slice(2) : LESSONS.map((
   };
   await lesson.page.evaluate(`fastForward(() => (${isLate})(${STEPS}), 200_000)`);
   await lesson.pace({ index: 0 });
+  await lesson.page.keyboard.press('k');
   rows[id] = { step: (await lesson.status()).step, ...(await lesson.page.evaluate(crashAndWatch)) };
   await lesson.context.close();
 }
