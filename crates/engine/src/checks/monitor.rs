@@ -1,6 +1,7 @@
 //! Monitors: they observe every step of a run, and rewind with its world.
 
-use crate::i18n::Text;
+use super::TaskCondition;
+use crate::i18n::{Lang, Text};
 use crate::sim::{Input, InputError, Micros, Protocol, Record, RecordId, What, World};
 use core::hash::{Hash, Hasher};
 
@@ -82,6 +83,13 @@ pub trait Monitor<P: Protocol>: Clone + Hash + 'static {
     fn wait(&self) -> Option<(Micros, Option<Micros>)> {
         None
     }
+
+    /// For the goal of a task: the lines that must all hold, as they stand.
+    #[doc(hidden)]
+    fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
+        let _ = (world, lang);
+        Vec::new()
+    }
 }
 
 const fn needs_notes<P: Protocol, M: Monitor<P>>(_: &M) -> bool {
@@ -94,6 +102,7 @@ trait AnyMonitor<P: Protocol> {
     fn clone_box(&self) -> Box<dyn AnyMonitor<P>>;
     fn hash_memory(&self, hasher: &mut dyn Hasher);
     fn wait(&self) -> Option<(Micros, Option<Micros>)>;
+    fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition>;
 }
 
 impl<P: Protocol, M: Monitor<P>> AnyMonitor<P> for M {
@@ -111,6 +120,10 @@ impl<P: Protocol, M: Monitor<P>> AnyMonitor<P> for M {
 
     fn wait(&self) -> Option<(Micros, Option<Micros>)> {
         Monitor::wait(self)
+    }
+
+    fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
+        Monitor::checklist(self, world, lang)
     }
 }
 
@@ -238,6 +251,12 @@ impl<P: Protocol> Watch<P> {
     /// See [`Monitor::wait`].
     pub fn wait(&self) -> Option<(Micros, Option<Micros>)> {
         self.monitor.wait()
+    }
+
+    /// See [`Monitor::checklist`].
+    #[doc(hidden)]
+    pub fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
+        self.monitor.checklist(world, lang)
     }
 
     /// Whether it was violated or witnessed.

@@ -1,10 +1,11 @@
 //! The goals of tasks and refutations.
 
-use super::Setting;
-use crate::session::{Claims, Params};
+use super::monitors::Remember;
+use super::{Setting, lasting, seen};
+use crate::session::{Claims, Params, Teaching};
 use engine::checks::{Kind, Monitor, Watch};
 use engine::i18n::Text;
-use engine::sim::Protocol;
+use engine::sim::{Micros, Protocol, Record, World};
 
 /// The goal of a task or a refutation.
 pub fn goal<P: Protocol>(id: &'static str, monitor: impl Monitor<P>) -> Watch<P> {
@@ -25,4 +26,34 @@ pub fn breaks<L: Claims>(id: &'static str, settings: &[Setting], property: &str)
         .find(|watch| watch.id == property)
         .map(|watch| watch.as_goal(id))
         .expect("the lesson has the properties that its tasks break")
+}
+
+/// The goal of one of the lesson's tasks, for a refutation.
+///
+/// # Panics
+/// When the lesson has no such task, which a test of every stored run excludes.
+#[doc(hidden)]
+pub fn solves<L: Teaching>(id: &'static str, task: &str) -> Watch<L::P> {
+    let task = L::tasks().into_iter().find(|it| it.id == task);
+    task.expect("the lesson has the tasks that its refutations solve").goal.as_goal(id)
+}
+
+/// A refutation's goal: a step shows this.
+pub fn when<P: Protocol>(shows: fn(&World<P>, &[Record<P>]) -> bool) -> impl Monitor<P> {
+    seen(Text::new("", ""), shows)
+}
+
+/// The same for a function with a memory of earlier steps.
+pub fn when_remembered<P: Protocol, M: Default + Clone + core::hash::Hash + 'static>(
+    shows: fn(&mut M, &World<P>, &[Record<P>]) -> bool,
+) -> impl Monitor<P> {
+    let observe = move |memory: &mut M, world: &World<P>, step: &[Record<P>]| {
+        shows(memory, world, step).then(|| Text::new("", ""))
+    };
+    Remember { memory: M::default(), observe }
+}
+
+/// A refutation's goal: this holds without interruption for a span of time.
+pub fn when_lasting<P: Protocol>(span: Micros, holds: fn(&World<P>) -> bool) -> impl Monitor<P> {
+    lasting(span, Text::new("", ""), holds)
 }

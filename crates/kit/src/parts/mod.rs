@@ -3,6 +3,7 @@
 mod acts;
 mod asking;
 mod boxes;
+mod checklist;
 mod goals;
 mod histories;
 pub mod layouts;
@@ -26,16 +27,19 @@ pub use acts::{
 };
 pub use asking::{both, each_asks, no_or_yes, question};
 pub use boxes::boxed;
-pub use goals::{breaks, goal};
+pub use checklist::{Checklist, LineKind, Lines, Memory};
+pub use goals::{breaks, goal, solves, when, when_lasting, when_remembered};
 pub use histories::judged_counter;
 pub use lists::{add_once, strung};
 pub use monitors::{
-    data_loss, flight_scan, is_down, lasting, noted, notes, progress, remember, remember_notes, seen, settles, told,
+    PropertyRow, data_loss, flight_scan, is_down, lasting, noted, notes, progress, property, remember, remember_notes,
+    seen, settles, told,
 };
 pub use odds::{at_least, choose, exactly};
 pub use options::{named, option_of, running};
 pub use records::{answers, inputs, is_well, sent};
 pub use rows::{NOBODY, arc, blank, down, joined, key_of, number, row};
+pub(crate) use settings::is_same;
 pub use settings::{Setting, by_name, joined as joined_settings, position, total};
 pub use shapes::{badged, glyph, row_if, spot};
 pub use worlds::{placed, variants, world};

@@ -1,9 +1,17 @@
 //! Monitors built from functions, and queries on a step's records.
 
 use core::hash::{Hash, Hasher};
-use engine::checks::{Monitor, Signal, sometimes};
+use engine::checks::{Kind, Monitor, Signal, Watch, sometimes};
 use engine::i18n::Text;
 use engine::sim::{DataLoss, Micros, NodeId, Power, Protocol, Record, RecordId, What, World};
+
+/// A property's id, kind, name and claim.
+pub type PropertyRow = (&'static str, Kind, Text, Text);
+
+/// The property of a row, under this monitor.
+pub fn property<P: Protocol>((id, kind, name, claim): PropertyRow, monitor: impl Monitor<P>) -> Watch<P> {
+    Watch::new(id, kind, name, claim, monitor)
+}
 
 /// The notes of a step, with the nodes that made them.
 pub fn notes<P: Protocol>(records: &[Record<P>]) -> impl Iterator<Item = (NodeId, &P::Note)> {
@@ -74,25 +82,23 @@ impl<P: Protocol, M: Monitor<P>> Monitor<P> for OfNotes<M> {
     }
 }
 
-struct Remember<P: Protocol, M> {
-    memory: M,
-    observe: Observe<P, M>,
-}
-
-impl<P: Protocol, M: Clone> Clone for Remember<P, M> {
-    fn clone(&self) -> Self {
-        Self { memory: self.memory.clone(), observe: self.observe }
-    }
+#[derive(Clone)]
+pub(super) struct Remember<M, F> {
+    pub memory: M,
+    pub observe: F,
 }
 
 /// The address of a function is no part of a state.
-impl<P: Protocol, M: Hash> Hash for Remember<P, M> {
+impl<M: Hash, F> Hash for Remember<M, F> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.memory.hash(hasher);
     }
 }
 
-impl<P: Protocol, M: Clone + Hash + 'static> Monitor<P> for Remember<P, M> {
+impl<P: Protocol, M: Clone + Hash + 'static, F> Monitor<P> for Remember<M, F>
+where
+    F: Fn(&mut M, &World<P>, &[Record<P>]) -> Option<Text> + Clone + 'static,
+{
     fn observe(&mut self, world: &World<P>, records: &[Record<P>]) -> Signal {
         (self.observe)(&mut self.memory, world, records).map_or(Signal::Quiet, Signal::Hit)
     }

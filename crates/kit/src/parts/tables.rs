@@ -138,6 +138,24 @@ macro_rules! scripts {
     };
 }
 
+/// In `impl Teaching`: the modules of the stories, as for [`scripts`], and the module that has the functions `tasks` and
+/// `refutations`, as in `teaching!([lost, storm], tasks)`. A story that could not be told as declared does not compile.
+#[macro_export]
+macro_rules! teaching {
+    ([$($stories:tt)+], $($tasks:ident)::+) => {
+        $crate::scripts![$($stories)+];
+        const HAS_CONDITIONS: bool = false;
+
+        fn tasks() -> Vec<$crate::session::Task<Self::P>> {
+            const { $crate::session::story::Script::check(Self::SCRIPTS) };
+            $($tasks)::+::tasks()
+        }
+        fn refutations() -> Vec<$crate::session::Refutation<Self::P>> {
+            $($tasks)::+::refutations()
+        }
+    };
+}
+
 /// In `impl Lesson`: its `STORIES` and `TRACKS`, computed from its [`scripts`].
 #[macro_export]
 macro_rules! listed_stories {
@@ -231,11 +249,20 @@ macro_rules! built {
     };
 }
 
-/// A task: its id, the settings that it is set in, and its goal: a monitor, or `breaks` with the
-/// property whose violation is the goal. Its scripts are `scripts/<id>.txt`, which solves it, and
-/// `scripts/<id>.tempting.txt`, which does not.
+/// A task: its id, the settings that it is set in, and its goal. That is the lines of a [`checklist`](crate::checklist!),
+/// or `breaks "property"`, or `breaks "property" after` a checklist of milestones, or any monitor. Its scripts are
+/// `scripts/<id>.txt`, which solves it, and `scripts/<id>.tempting.txt`, which does not.
 #[macro_export]
 macro_rules! task {
+    ($id:literal, [$($given:tt)*], |$($lines:tt)+) => {
+        $crate::task!($id, [$($given)*], $crate::checklist!(|$($lines)+))
+    };
+    ($id:literal, [$($given:tt)*], breaks $property:literal after $($lines:tt)+) => {
+        $crate::task!(
+            @ $id, $crate::given![$($given)*],
+            $crate::checklist!($($lines)+).leading_to($crate::breaks::<This>($id, $crate::given![$($given)*], $property))
+        )
+    };
     ($id:literal, [$($given:tt)*], breaks $property:literal) => {
         $crate::task!(
             @ $id, $crate::given![$($given)*],
@@ -262,9 +289,15 @@ macro_rules! task {
 }
 
 /// The refutation of a common mistake: its id, the name of the script, the settings of the run,
-/// and what the run shows: a monitor, or `breaks` with the property that is violated.
+/// and what the run shows: `|world, step| TEST`, `solves "task"`, `breaks "property"`, or a monitor.
 #[macro_export]
 macro_rules! mistake {
+    ($id:literal, $script:literal, [$($given:tt)*], |$($test:tt)+) => {
+        $crate::mistake!($id, $script, [$($given)*], $crate::when::<<This as $crate::session::Lesson>::P>(|$($test)+))
+    };
+    ($id:literal, $script:literal, [$($given:tt)*], solves $task:literal) => {
+        $crate::mistake!(@ $id, $script, $crate::given![$($given)*], $crate::solves::<This>($id, $task))
+    };
     ($id:literal, $script:literal, [$($given:tt)*], breaks $property:literal) => {
         $crate::mistake!(
             @ $id, $script, $crate::given![$($given)*],

@@ -10,8 +10,9 @@
 
 use crate::Tested;
 use crate::seeds::sample;
+use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, Random};
-use kit::session::Session;
+use kit::session::{Playable, Session};
 
 /// Outside a long sweep, so many variations of each script are played.
 const VARIATIONS: u64 = 3;
@@ -32,7 +33,8 @@ pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
             }
             ["varied", _, task, ref steps @ ..] => {
                 for (seed, step) in (0..sample(VARIATIONS)).zip(steps) {
-                    let varied = varied(entry, &*run, seed);
+                    let mut was_lost = false;
+                    let varied = varied(entry, &*run, seed, &mut |run| was_lost = check_boxes(run, task, was_lost));
                     assert_eq!(solved_at(&*varied, task), *step, "{task} in {:?}", varied.link());
                 }
             }
@@ -47,8 +49,19 @@ fn solved_at(run: &dyn Session, id: &str) -> String {
     task.solved.map_or_else(|| "-".to_owned(), |step| step.to_string())
 }
 
+/// An unsolved task has an empty box, and a task that was lost stays lost. Returns whether it is lost.
+fn check_boxes(run: &dyn Session, task: &str, was_lost: bool) -> bool {
+    let lines = run.conditions(task, Lang::En);
+    let is_lost = lines.iter().any(|line| line.is_lost);
+    let is_open = lines.iter().any(|line| !line.is_met);
+    assert_eq!(is_open, solved_at(run, task) == "-", "{task}: {lines:?} in {:?}", run.link());
+    assert!(is_lost || !was_lost, "{task} was called lost before {lines:?} in {:?}", run.link());
+    is_lost
+}
+
 /// The run with one to three changes to its acts, and half as long again. Changing this would void every record.
-fn varied(entry: &Tested, original: &dyn Session, seed: u64) -> Box<dyn Session> {
+/// `look` sees it before and after each act, and at its end.
+fn varied(entry: &Tested, original: &dyn Session, seed: u64, look: &mut dyn FnMut(&dyn Session)) -> Box<dyn Session> {
     let (mut random, end) = (Random::stream(seed, original.digest()), original.status());
     let mut acts: Vec<(Micros, Input)> = original.script().0.into_iter().map(|act| (act.at, act.input)).collect();
     for _ in 0..=random.below(3) {
@@ -61,10 +74,13 @@ fn varied(entry: &Tested, original: &dyn Session, seed: u64) -> Box<dyn Session>
     let steps_left = |run: &dyn Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);
     for (at, input) in acts {
         run.advance(at, steps_left(&*run));
+        look(&*run);
         // A change may have made it impossible.
         let _ = run.inject(input);
+        look(&*run);
     }
     run.advance(end.now + Micros(end.now.0 / 2), steps_left(&*run));
+    look(&*run);
     run
 }
 

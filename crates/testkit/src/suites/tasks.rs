@@ -37,6 +37,7 @@ fn played(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> TaskVie
     // What the page lists as the task's conditions agrees with its goal.
     for lang in Lang::ALL {
         let conditions = session.conditions(task.id, lang);
+        assert!(!conditions.iter().any(|line| line.words.contains('{')), "a value is missing in {conditions:?}");
         let are_met = conditions.iter().all(|condition| condition.is_met);
         assert!(
             conditions.is_empty() || are_met == view.solved.is_some(),

@@ -1,6 +1,7 @@
 //! The building blocks of lessons: places, roles, requests, story steps, tasks, broken variants.
 
 use crate::scene::{Mark, Point};
+pub use engine::checks::TaskCondition;
 use engine::checks::Watch;
 use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeId, Payload, Protocol, Record, World};
@@ -352,25 +353,6 @@ impl Outlook {
     /// A sentence about this node.
     pub fn new(node: Option<NodeId>, sentence: String) -> Self {
         Self { node, sentence }
-    }
-}
-
-/// One thing that a task asks for: see [`crate::session::Teaching::conditions`].
-#[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct TaskCondition {
-    /// Whether it holds now.
-    pub is_met: bool,
-    /// What is asked, in a few words, and how things stand: "no server leads (S5 still does)".
-    pub words: String,
-    /// By when it will be met, if that takes nothing but time.
-    pub met_at: Option<Micros>,
-}
-
-impl TaskCondition {
-    /// A condition that holds now, or does not.
-    pub fn new(is_met: bool, words: impl Into<String>) -> Self {
-        Self { is_met, words: words.into(), met_at: None }
     }
 }
 

@@ -177,10 +177,29 @@ impl<P: Protocol> Script<P> {
     }
 }
 
+const fn sets_story(settings: &[crate::Setting]) -> bool {
+    match settings {
+        [(key, _), others @ ..] => crate::parts::is_same(key, STORY) || sets_story(others),
+        [] => false,
+    }
+}
+
 /// The lists that the macros compute from the scripts while compiling. They hold no function, so the map's list of
 /// stories brings no lesson's code into the first download.
 #[doc(hidden)]
 impl<P: Protocol> Script<P> {
+    /// Panics at a declaration that would have no effect.
+    pub const fn check(mut all: &[Self]) {
+        assert!(all[0].is_chosen.is_none(), "the first story is told wherever no other is, so it takes no `chosen_if`");
+        while let [script, later @ ..] = all {
+            assert!(
+                script.demonstration.is_none() || sets_story(script.track.params),
+                "a demonstration's track must set the parameter `story`, or its runs would solve tasks"
+            );
+            all = later;
+        }
+    }
+
     pub const fn stories<const N: usize>(all: &[Self]) -> [Story; N] {
         let (mut stories, mut place) = ([Story::new("", 0); N], 0);
         while place < N {

@@ -375,6 +375,10 @@ pub trait Teaching: Lesson {
     /// [`Teaching::predictions`], [`Teaching::outcome`], [`Teaching::playground`] and [`Teaching::sets_tasks`].
     const SCRIPTS: &'static [Script<Self::P>] = &[];
 
+    /// Whether [`Teaching::conditions`] is asked, which takes a pass over the trace.
+    #[doc(hidden)]
+    const HAS_CONDITIONS: bool = true;
+
     /// The tasks that can be solved only as long as no property is violated.
     const SAFE_TASKS: &'static [&'static str] = &[];
 
@@ -412,9 +416,9 @@ pub trait Teaching: Lesson {
         Vec::new()
     }
 
-    /// The conditions of a task, as they stand in a run that has the task's settings. `seen` has the run's notes,
-    /// requests, replies and acts, and no messages. They only inform: the task's goal decides. The page adds the
-    /// property that a task breaks, and the time for which a goal has to [last](crate::lasting).
+    /// The conditions of a task whose goal is no [`checklist`](crate::checklist!), in a lesson that does not use
+    /// [`teaching`](crate::teaching). `seen` has the run's notes, requests, replies and acts, and no messages. They only
+    /// inform: the task's goal decides.
     fn conditions(task: &str, seen: &Seen<'_, Self::P>, lang: Lang) -> Vec<TaskCondition> {
         let _ = (task, seen, lang);
         Vec::new()

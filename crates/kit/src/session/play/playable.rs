@@ -68,7 +68,13 @@ impl Playable for dyn Session + '_ {
             return Vec::new();
         };
         let (world, goal) = (&run.state.world, run.state.world.goal(nth));
-        let mut all = world.conditions(task, run.trace(), run.state.at.records, lang);
+        let mut all = world.conditions(nth, task, run.trace(), run.state.at.records, lang);
+        if goal.must_be_safe {
+            let mut line =
+                TaskCondition::new(run.state.at.violations == 0, lang.pick("every property holds", "所有性质都成立"));
+            line.is_lost = !line.is_met;
+            all.push(line);
+        }
         if !goal.name.en.is_empty() {
             let name = goal.name.get(lang);
             let mut properties = self.properties().into_iter();
@@ -78,13 +84,27 @@ impl Playable for dyn Session + '_ {
             };
             all.push(TaskCondition::new(goal.is_met(), words));
         }
-        if let Some((span, since)) = goal.wait {
-            let gone = since.map_or(Micros::ZERO, |since| (run.now - since).min(span));
-            let gone = decimal(gone.0 as f64 / 1e6, 1);
-            let words = say!(lang, "all this lasts: {gone} s of {}", "以上持续成立：{gone} s / {}", short(span));
-            let met_at = since.map(|since| since + span).filter(|_| !goal.is_met());
-            all.push(TaskCondition { met_at, ..TaskCondition::new(goal.is_met(), words) });
+        if goal.wait.is_some() {
+            let mut line = TaskCondition::new(false, "");
+            line.wait = goal.wait;
+            all.push(line);
+        }
+        for line in &mut all {
+            // The lines held at the step that solved the task, and that stands.
+            line.is_met |= goal.is_met();
+            line.is_lost &= !line.is_met;
+            add_time(line, run.now, lang);
         }
         all
     }
+}
+
+/// Says of a wait how much of it has gone, and when it ends.
+fn add_time(line: &mut TaskCondition, now: Micros, lang: Lang) {
+    let Some((span, since)) = line.wait else { return };
+    let gone = since.map_or(Micros::ZERO, |since| (now - since.min(now)).min(span));
+    let gone = decimal(gone.0 as f64 / 1e6, 1);
+    let what = if line.words.is_empty() { lang.pick("all this lasts", "以上持续成立") } else { &line.words };
+    line.words = say!(lang, "{what}: {gone} s of {}", "{what}：{gone} s / {}", short(span));
+    line.met_at = since.map(|since| since + span).filter(|_| !line.is_met);
 }

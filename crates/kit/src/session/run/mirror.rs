@@ -3,13 +3,12 @@
 //! Messages have other numbers there: they are matched by sender, receiver, kind, and how many such went before.
 
 use super::any_run::AnyRun;
-use crate::scene::Glyph;
 use crate::session::api::session::Session;
 use crate::session::script::Entry;
-use crate::session::world::trace::Plain;
+use crate::session::world::trace::{MessageType, Plain};
 use engine::sim::{Input, MessageId, Micros, NodeId};
 
-type MessageKind = (NodeId, NodeId, Glyph);
+type MessageKind = (NodeId, NodeId, MessageType);
 
 /// The messages that a run has sent from this record on.
 fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, MessageKind)> {
@@ -18,7 +17,7 @@ fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, Message
     let sent = records.filter(|record| matches!(record.what, Plain::Sent));
     sent.filter_map(|record| {
         let (id, to) = trace.sent(record.id)?;
-        Some((id, (record.node?, to, trace.glyph(record.id)?)))
+        Some((id, (record.node?, to, trace.message_type(record.id)?)))
     })
 }
 

@@ -62,13 +62,13 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     fn decide(&self, index: usize, now: Micros) -> usize;
     /// The goal of the nth task that fits the run.
     fn goal(&self, nth: usize) -> Goal<'_>;
-    /// The lesson's conditions of a task, after so many records.
-    fn conditions(&self, task: &str, trace: &dyn Trace, records: u32, lang: Lang) -> Vec<TaskCondition>;
+    /// The conditions of the nth task that fits the run, after so many records.
+    fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, records: u32, lang: Lang) -> Vec<TaskCondition>;
     /// The clients' operations in these records, if the lesson draws them.
     fn history(&self, trace: &dyn Trace, records: (u32, u32), lang: Lang) -> Option<History>;
 }
 
-/// The conditions of a task see so many records, the latest.
+/// [`crate::session::Teaching::conditions`] sees so many records, the latest.
 const CONDITION_RECORDS_MAX: u32 = 100_000;
 
 /// How the goal of a task stands.
@@ -76,6 +76,8 @@ pub(crate) struct Goal<'a> {
     pub verdict: &'a Verdict,
     /// The property that it breaks; otherwise empty.
     pub name: &'a Text,
+    /// Whether it counts only while no property is violated.
+    pub must_be_safe: bool,
     /// See [`engine::checks::Monitor::wait`].
     pub wait: Option<(Micros, Option<Micros>)>,
 }
@@ -336,7 +338,12 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
 
     fn goal(&self, nth: usize) -> Goal<'_> {
         let watch = &self.watches[self.course.properties + nth];
-        Goal { verdict: &watch.verdict, name: &watch.name, wait: watch.wait() }
+        Goal {
+            verdict: &watch.verdict,
+            name: &watch.name,
+            must_be_safe: L::SAFE_TASKS.contains(&watch.id),
+            wait: watch.wait(),
+        }
     }
 
     fn history(&self, trace: &dyn Trace, (first, until): (u32, u32), lang: Lang) -> Option<History> {
@@ -348,7 +355,12 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         Some(History::new(clients.collect(), L::HISTORY?(&mut trace.typed::<L>().0.range(first, until), lang)))
     }
 
-    fn conditions(&self, task: &str, trace: &dyn Trace, until: u32, lang: Lang) -> Vec<TaskCondition> {
+    fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, until: u32, lang: Lang) -> Vec<TaskCondition> {
+        let goal = &self.watches[self.course.properties + nth];
+        let lines = goal.checklist(&self.world, lang);
+        if const { !L::HAS_CONDITIONS } || !lines.is_empty() {
+            return lines;
+        }
         let mut records = Vec::new();
         for record in trace.typed::<L>().0.range(until.saturating_sub(CONDITION_RECORDS_MAX), until) {
             if !matches!(record.what, What::Sent { .. } | What::Delivered { .. } | What::Fired { .. }) {
@@ -356,14 +368,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
             }
         }
         let seen = Seen { world: &self.world, records, messages: Vec::new(), is_reached: false };
-        let mut all = L::conditions(task, &seen, lang);
-        if L::SAFE_TASKS.contains(&task) {
-            let mut watches = self.watches.iter();
-            let is_safe = !watches.any(|watch| matches!(watch.verdict, Verdict::Violated(..)));
-            let words = lang.pick("every property holds", "所有性质都成立");
-            all.push(TaskCondition::new(is_safe, words));
-        }
-        all
+        L::conditions(task, &seen, lang)
     }
 }
 

@@ -9,9 +9,18 @@ use crate::session::lesson::rows::{Exchange, MessageKind, Wanted};
 use crate::session::lesson::spans::Spans;
 use crate::session::lesson::traits::{MessageOf, Taught};
 use core::any::Any;
+use core::hash::Hash;
 use engine::i18n::Lang;
 use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, Protocol, Record, RecordId, What, extend_digest};
 use xxhash_rust::xxh64::Xxh64;
+
+/// What a message is in its protocol, whatever it carries and however it is drawn.
+#[derive(PartialEq)]
+pub(crate) struct MessageType {
+    variant: u64,
+    /// One variant can serve several purposes, as Raft's AppendEntries does.
+    purpose: Option<(MessageKind, Exchange, &'static str)>,
+}
 
 /// A record without its protocol's data.
 #[derive(Copy, Clone)]
@@ -63,6 +72,8 @@ pub(crate) trait Trace: Any {
     fn extend_digest(&self, hasher: &mut Xxh64, from: u32, until: u32);
     /// The number and the receiver of the message that this record sent.
     fn sent(&self, id: RecordId) -> Option<(MessageId, NodeId)>;
+    /// The type of the message of this record.
+    fn message_type(&self, id: RecordId) -> Option<MessageType>;
     /// How the message of this record looks.
     fn glyph(&self, id: RecordId) -> Option<Glyph>;
     /// What it says on the stage.
@@ -153,6 +164,14 @@ impl<L: Taught> Trace for Typed<L> {
             What::Sent { message, to, .. } => Some((message, to)),
             _ => None,
         }
+    }
+
+    fn message_type(&self, id: RecordId) -> Option<MessageType> {
+        let message = self.payload(id)?;
+        let mut variant = Xxh64::new(0);
+        core::mem::discriminant(message).hash(&mut variant);
+        let row = L::ROWS.map(|rows| (rows.message)(message, Wanted::Style));
+        Some(MessageType { variant: variant.digest(), purpose: row.map(|row| (row.kind, row.exchange, row.handler)) })
     }
 
     fn glyph(&self, id: RecordId) -> Option<Glyph> {

@@ -1,0 +1,195 @@
+//! One pass over the lines of a checklist, to grade a step or to show them.
+//!
+//! The pass goes from the last line to the first. The last is mostly a rare event, so grading seldom looks further.
+
+use engine::checks::TaskCondition;
+use engine::i18n::Lang;
+use engine::sim::Micros;
+
+/// When a line holds: see [`checklist`](crate::checklist!).
+#[doc(hidden)]
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum LineKind {
+    Now,
+    Once,
+    Never,
+    Milestone,
+    MilestoneOnce,
+}
+
+/// What a checklist remembers by itself.
+#[derive(Copy, Clone, Hash, Default)]
+pub(super) struct History {
+    /// A bit for each line that asks whether something has ever been true.
+    happened: u32,
+    /// Since when all lines have held, if they have to last.
+    since: Option<Micros>,
+}
+
+/// The state of a pass.
+#[doc(hidden)]
+pub struct Lines {
+    history: History,
+    now: Micros,
+    /// `None` while grading.
+    lang: Option<Lang>,
+    /// The present line's bit in the history.
+    bit: u32,
+    all_hold: bool,
+    next_holds: bool,
+    span: Option<Micros>,
+    shown: Vec<TaskCondition>,
+}
+
+impl Lines {
+    pub(super) fn new(history: History, now: Micros, lang: Option<Lang>) -> Self {
+        Self { history, now, lang, bit: 1, all_hold: true, next_holds: false, span: None, shown: Vec::new() }
+    }
+
+    /// Whether the present line's test has to be evaluated.
+    pub fn needs(&self, kind: LineKind) -> bool {
+        let is_shown = self.lang.is_some();
+        match kind {
+            LineKind::Now => is_shown || self.all_hold,
+            // It holds whenever the next line does, so it never decides.
+            LineKind::Milestone => is_shown,
+            _ => !is_shown && self.history.happened & self.bit == 0,
+        }
+    }
+
+    /// Takes the result of the present line's test. Returns the language, if the line's words are wanted.
+    pub fn check(&mut self, kind: LineKind, mut is_true: bool) -> Option<Lang> {
+        if !matches!(kind, LineKind::Now | LineKind::Milestone) {
+            self.history.happened |= if is_true { self.bit } else { 0 };
+            is_true = self.history.happened & self.bit != 0;
+            self.bit <<= 1;
+        }
+        if matches!(kind, LineKind::Milestone | LineKind::MilestoneOnce) {
+            self.next_holds |= is_true;
+        } else {
+            self.next_holds = is_true != (kind == LineKind::Never);
+            self.all_hold &= self.next_holds;
+        }
+        let lang = self.lang?;
+        self.shown.push(TaskCondition::new(self.next_holds, String::new()));
+        self.set_lost(kind == LineKind::Never);
+        Some(lang)
+    }
+
+    /// The same for a line that holds from `span` after `since`.
+    pub fn wait(&mut self, since: Option<Micros>, span: Micros) -> Option<Lang> {
+        let lang = self.check(LineKind::Now, since.is_some_and(|since| self.now >= since + span))?;
+        self.shown.last_mut()?.wait = Some((span, since));
+        Some(lang)
+    }
+
+    /// All other lines must hold together for so long.
+    pub fn lasts(&mut self, span: Micros) {
+        self.span = Some(span);
+        if self.lang.is_some() {
+            self.wait(self.history.since, span);
+        }
+    }
+
+    /// Words the line that was checked last.
+    pub fn set_words(&mut self, words: String) {
+        if let Some(line) = self.shown.last_mut() {
+            line.words = words;
+        }
+    }
+
+    /// The same with fixed words in English and Chinese.
+    pub fn set_text(&mut self, lang: Lang, [en, zh]: &[&str; 2]) {
+        self.set_words(lang.pick(*en, *zh).to_owned());
+    }
+
+    /// Says whether that line, unless it holds, never will.
+    pub fn set_lost(&mut self, is_lost: bool) {
+        if let Some(line) = self.shown.last_mut() {
+            line.is_lost = is_lost && !line.is_met;
+        }
+    }
+
+    /// Says when that line will hold if nothing more is done.
+    pub fn set_due(&mut self, at: Option<Micros>) {
+        if let Some(line) = self.shown.last_mut() {
+            line.met_at = at.filter(|at| !line.is_met && *at > self.now);
+        }
+    }
+
+    /// Ends the grading of a step: updates the history, and tells whether the goal is met.
+    pub(super) fn conclude(self, history: &mut History) -> bool {
+        *history = self.history;
+        let Some(span) = self.span else { return self.all_hold };
+        history.since = self.all_hold.then(|| history.since.unwrap_or(self.now));
+        history.since.is_some_and(|since| self.now - since >= span)
+    }
+
+    pub(super) fn into_shown(mut self) -> Vec<TaskCondition> {
+        self.shown.reverse();
+        self.shown
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checklist_lines;
+
+    /// Grades a step each second, in which the named letters are true. Gives the boxes after each, with `!` once solved.
+    fn boxes(steps: &[&str], list: fn(&str, &mut Lines)) -> Vec<String> {
+        let mut history = History::default();
+        let after = |(second, step): (u64, &&str)| {
+            let [mut graded, mut shown] =
+                [None, Some(Lang::En)].map(|lang| Lines::new(history, Micros::from_s(second), lang));
+            list(step, &mut graded);
+            let is_solved = graded.conclude(&mut history);
+            shown.history = history;
+            list(step, &mut shown);
+            let sign = |line: TaskCondition| match (line.is_met, line.is_lost) {
+                (true, _) => '+',
+                (false, true) => 'x',
+                (false, false) => '-',
+            };
+            shown.into_shown().into_iter().map(sign).chain(is_solved.then_some('!')).collect()
+        };
+        (0..).zip(steps).map(after).collect()
+    }
+
+    #[test]
+    fn once_and_never_see_steps_in_which_later_lines_fail() {
+        let list = |step: &str, lines: &mut Lines| {
+            checklist_lines! { lines;
+                never step.contains('a') => ("", "");
+                once step.contains('b') => ("", "");
+                step.contains('c') => ("", "");
+            }
+        };
+        assert_eq!(boxes(&["c", "b", "c"], list), ["+-+", "++-", "+++!"]);
+        assert_eq!(boxes(&["a", "bc"], list), ["x--", "x++"]);
+    }
+
+    #[test]
+    fn a_milestone_holds_with_the_next_line() {
+        let list = |step: &str, lines: &mut Lines| {
+            checklist_lines! { lines;
+                milestone once step.contains('a') => ("", "");
+                milestone step.contains('b') => ("", "");
+                step.contains('c'), lost step.contains('d') => ("", "");
+            }
+        };
+        assert_eq!(boxes(&["b", "", "a", "d"], list), ["++-", "---", "+--", "+-x"]);
+        assert_eq!(boxes(&["c"], list), ["+++!"]);
+    }
+
+    #[test]
+    fn lines_that_must_last_begin_again_after_a_break() {
+        let list = |step: &str, lines: &mut Lines| {
+            checklist_lines! { lines;
+                step.contains('a') => ("", "");
+                lasts Micros::from_s(2);
+            }
+        };
+        assert_eq!(boxes(&["a", "a", "", "a", "a", "a"], list), ["+-", "+-", "--", "+-", "+-", "++!"]);
+    }
+}
