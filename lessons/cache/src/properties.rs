@@ -5,36 +5,33 @@ use crate::prices::{Floors, is_delete_due, open, price, stale};
 use crate::protocol::{CACHE, LookAside, Note, Reply};
 use crate::setup::BROKEN;
 use crate::words::number;
-use engine::checks::{Kind, Monitor, Watch, sometimes};
+use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{given, notes, remember, settles};
+use kit::{PropertyRow, given, notes, property, remember, settles};
 
 type Step<'a> = &'a [Record<LookAside>];
 
-/// The id, the kind, the name and the claim of a property.
-type Row = (&'static str, Kind, Text, Text);
-
 #[rustfmt::skip]
-const FRESH: Row = ("fresh", Kind::Always, Text::new("Reads see answered writes", "读得到已答复的写入"), Text::new(
+const FRESH: PropertyRow = ("fresh", Kind::Always, Text::new("Reads see answered writes", "读得到已答复的写入"), Text::new(
     "A read that begins after a write was answered returns the price of that write, or a later one.",
     "在一次写入得到答复之后才开始的读取，返回的是那次写入的价格或更新的价格。"));
 #[rustfmt::skip]
-const ONE_LEASE: Row = ("one-lease", Kind::Always, Text::new("One lease at a time", "同时只有一个租约"), Text::new(
+const ONE_LEASE: PropertyRow = ("one-lease", Kind::Always, Text::new("One lease at a time", "同时只有一个租约"), Text::new(
     "The cache gives a lease only after the last one was used, was voided or has expired.",
     "上一个租约已用掉、作废或到期之后，缓存才会发出新的租约。"));
 #[rustfmt::skip]
-const REPAIR: Row = ("repair", Kind::Always, Text::new("A stale price will be deleted", "过时的价格终将被删除"), Text::new(
+const REPAIR: PropertyRow = ("repair", Kind::Always, Text::new("A stale price will be deleted", "过时的价格终将被删除"), Text::new(
     "While the cache has a stale price, the database or a writer still owes it a delete.",
     "只要缓存里是过时的价格，数据库或某个写者就还欠它一次删除。"));
 #[rustfmt::skip]
-const AGREES: Row = ("agrees", Kind::Eventually, Text::new("The cache catches up", "缓存终会跟上"), Text::new(
+const AGREES: PropertyRow = ("agrees", Kind::Eventually, Text::new("The cache catches up", "缓存终会跟上"), Text::new(
     "After the last fault and the last write, the cache is empty or has the database's price.",
     "最后一次故障和写入之后，缓存要么是空的，要么与数据库的价格相同。"));
 #[rustfmt::skip]
-const ANSWERED: Row = ("answered", Kind::Eventually, Text::new("Requests are answered", "请求终会得到答复"), Text::new(
+const ANSWERED: PropertyRow = ("answered", Kind::Eventually, Text::new("Requests are answered", "请求终会得到答复"), Text::new(
     "After the last fault, every running app finishes its reads and writes. If one was lost in a crash, a later one is answered.",
     "最后一次故障之后，每个运行中的应用都会完成自己的读写。如果有请求在崩溃中丢失，之后的请求会得到答复。"));
 
@@ -55,22 +52,18 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<LookAside>> {
         let is_done = Text::new("No request is open.", "没有未完成的请求。");
         let mut all = vec![
-            watch(FRESH, remember(missed_a_write)),
-            watch(ONE_LEASE, remember(second_lease)),
-            watch(ANSWERED, settles(is_done, |world| open(world).next().is_none())),
+            property(FRESH, remember(missed_a_write)),
+            property(ONE_LEASE, remember(second_lease)),
+            property(ANSWERED, settles(is_done, |world| open(world).next().is_none())),
         ];
         // Without the database's deletes, a writer that crashes leaves a stale price for good.
         if Self::protocol(params).database_deletes {
             let agrees = Text::new("The cache has no stale price.", "缓存里没有过时的价格。");
-            all.push(watch(REPAIR, sometimes(stale_for_good)));
-            all.push(watch(AGREES, settles(agrees, |world| stale(world).is_none())));
+            all.push(property(REPAIR, sometimes(stale_for_good)));
+            all.push(property(AGREES, settles(agrees, |world| stale(world).is_none())));
         }
         all
     }
-}
-
-fn watch((id, kind, name, claim): Row, monitor: impl Monitor<LookAside>) -> Watch<LookAside> {
-    Watch::new(id, kind, name, claim, monitor)
 }
 
 fn missed_a_write(floors: &mut Floors, _: &World<LookAside>, step: Step) -> Option<Text> {

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, each_asks};
 
 type Script = kit::session::story::Script<LookAside>;
@@ -19,20 +19,11 @@ type Card = kit::session::story::Card<LookAside>;
 type Step<'a> = &'a [Record<LookAside>];
 
 impl Teaching for This {
-    kit::scripts![late_store, herd, writer];
+    kit::teaching!([late_store, herd, writer], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<LookAside>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, LookAside>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<LookAside>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<LookAside>> {
-        tasks::refutations()
     }
     fn requests(world: &World<LookAside>) -> Vec<(NodeId, Request)> {
         let mut all = each_asks(world.protocol().app_ids(), [Request::Read, Request::Raise]);
