@@ -8,28 +8,19 @@ use crate::{DesignLesson as This, outlook, tasks, view};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::everybody_runs;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Teaching};
 
 type Script = kit::session::story::Script<Shop>;
 type Card = kit::session::story::Card<Shop>;
 
 impl Teaching for This {
-    kit::scripts![shop];
+    kit::teaching!([shop], tasks);
 
     fn outlook(world: &ShopWorld, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }
     fn gauges(_: &ShopWorld, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         view::gauges(past, lang)
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Shop>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Shop>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Shop>> {
-        tasks::refutations()
     }
     /// A search repeats the requests of the start, so a deletion is offered only once there is something to delete.
     fn requests(world: &ShopWorld) -> Vec<(NodeId, Request)> {

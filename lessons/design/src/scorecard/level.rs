@@ -24,7 +24,7 @@ pub struct Level(u8);
 
 impl Level {
     pub const FIRST: Self = Self(1);
-    /// It has every part, no budget, and two more incidents. No design passes them all.
+    /// It has every part, no budget, and two more incidents. No known design passes them all.
     pub const OPEN: Self = Self(9);
 
     pub fn all() -> impl Iterator<Item = Self> {
