@@ -32,8 +32,7 @@ impl Case {
     }
 
     fn checker(&self) -> Checker {
-        let source = fs::read_to_string(path("tests/cases").join(&self.file));
-        checker(&self.assignment, &source.unwrap())
+        checker(&self.assignment, &case_source(&self.file))
     }
 
     fn record(&mut self) {
@@ -53,8 +52,19 @@ impl Case {
 
 #[test]
 fn every_program_has_a_row() {
-    let files = fs::read_dir(path("tests/cases")).unwrap();
-    assert_eq!(files.count(), Case::all().len() + 1);
+    assert_eq!(case_sources().len(), Case::all().len());
+}
+
+#[test]
+#[should_panic(expected = "`y` occurs 0 times")]
+fn an_edit_that_matches_nothing_is_refused() {
+    apply_edits("x = x + 1", "## renamed\n-y\n+z\n");
+}
+
+#[test]
+#[should_panic(expected = "`x` occurs 2 times")]
+fn an_edit_that_matches_twice_is_refused() {
+    apply_edits("x = x + 1", "## renamed\n-x\n+z\n");
 }
 
 #[test]

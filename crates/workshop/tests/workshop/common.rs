@@ -93,22 +93,52 @@ pub struct Wrong {
     pub source: String,
 }
 
-/// Reads `wrong.txt`: after `## NAME PROPERTY SEED`, lines with `-` are replaced by the following lines with `+`.
+/// Reads `wrong.txt`, whose headings are `## NAME PROPERTY SEED`.
 pub fn wrong_ones(id: &str) -> Vec<Wrong> {
-    let text = solution(id, "wrong.txt");
-    let wrong = |block: &str| {
+    let wrong = |(heading, source): (String, String)| {
+        let head: Vec<_> = heading.split(' ').collect();
+        Wrong { name: head[0].to_owned(), property: head[1].to_owned(), seed: head[2].parse().ok(), source }
+    };
+    apply_edits(&solution(id, "reference.py"), &solution(id, "wrong.txt")).into_iter().map(wrong).collect()
+}
+
+/// The name and source of each program in `tests/cases/`. Near copies share a folder, as `edits.txt` of its `base.py`.
+pub fn case_sources() -> Vec<(String, String)> {
+    let read = |file: &Path| std::fs::read_to_string(file).unwrap();
+    let mut all = Vec::new();
+    for entry in std::fs::read_dir(path("tests/cases")).unwrap() {
+        let entry = entry.unwrap().path();
+        if entry.is_dir() {
+            all.extend(apply_edits(&read(&entry.join("base.py")), &read(&entry.join("edits.txt"))));
+        } else if !entry.ends_with("expected.tsv") {
+            all.push((entry.file_name().unwrap().to_str().unwrap().to_owned(), read(&entry)));
+        }
+    }
+    all
+}
+
+pub fn case_source(name: &str) -> String {
+    case_sources().into_iter().find(|it| it.0 == name).expect(name).1
+}
+
+/// Each `## HEADING` of `edits`, with the program that its lines make of `base`. In their order, lines with `-` are
+/// replaced by the following lines with `+`. Panics unless the text to replace occurs exactly once.
+pub fn apply_edits(base: &str, edits: &str) -> Vec<(String, String)> {
+    let apply = |block: &str| {
         let mut lines = block.lines().peekable();
-        let head: Vec<_> = lines.next().unwrap().split(' ').collect();
-        let mut source = solution(id, "reference.py");
+        let heading = lines.next().unwrap();
+        let mut source = base.to_owned();
         while lines.peek().is_some() {
             let [old, new] = ['-', '+'].map(|sign| {
                 let run = std::iter::from_fn(|| lines.next_if(|line| line.starts_with(sign)));
                 run.map(|line| &line[1..]).collect::<Vec<_>>().join("\n")
             });
-            assert!(!old.is_empty() && source.contains(&old), "{id} {}: {old}", head[0]);
+            assert!(!old.is_empty(), "{heading}: an edit must begin with `-` and the text to replace");
+            let count = source.matches(&old).count();
+            assert_eq!(count, 1, "{heading}: `{old}` occurs {count} times");
             source = source.replace(&old, &new);
         }
-        Wrong { name: head[0].to_owned(), property: head[1].to_owned(), seed: head[2].parse().ok(), source }
+        (heading.to_owned(), source)
     };
-    text.split("## ").skip(1).map(wrong).collect()
+    edits.split("## ").skip(1).map(apply).collect()
 }

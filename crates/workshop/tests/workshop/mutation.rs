@@ -9,15 +9,11 @@ use std::sync::Mutex;
 const SAFETY: [&str; 5] = ["agreement", "proposed", "one-leader", "one-request", "linearizable"];
 const FOUND_PERCENT_MIN: usize = 95;
 
-fn case(file: &str) -> String {
-    std::fs::read_to_string(path("tests/cases").join(file)).unwrap()
-}
-
 fn programs(id: &str) -> [String; 2] {
     let reference = solution(id, "reference.py");
     match id {
-        "paxos" => [reference, case("paxos--told-decision.py")],
-        _ => [reference.replace("at + 8", "at + 2"), case("raft--read-index.py")],
+        "paxos" => [reference, case_source("paxos--told-decision.py")],
+        _ => [reference.replace("at + 8", "at + 2"), case_source("raft--read-index.py")],
     }
 }
 
