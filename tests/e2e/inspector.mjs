@@ -81,17 +81,21 @@ export default {
   async 'code that can not be loaded says so, and can be asked for again'(visits) {
     const before = () => {
       const { fetch } = window;
-      window.refuse = true;
-      window.fetch = (file, ...rest) =>
-        window.refuse && /(^|\/)code\//.test(String(file)) ? Promise.reject(new Error('refused')) : fetch(file, ...rest);
+      window.fetch = async (file, ...rest) => {
+        const answer = /(^|\/)code\//.test(String(file)) && (await new Promise((done) => (window.answer = done)));
+        if (answer === 'refused') throw new Error('refused');
+        return answer === 'missing' ? new Response('', { status: 404 }) : fetch(file, ...rest);
+      };
     };
     const lesson = await visits.visit({ ...INSPECTING, before });
     await lesson.tab('Code').click();
-    await lesson.page.getByRole('alert').getByText('The source could not be loaded').waitFor();
-    await lesson.page.evaluate(() => {
-      window.refuse = false;
-    });
-    await lesson.button('Try again').click();
+    for (const answer of ['refused', 'missing', 'served']) {
+      await lesson.page.getByRole('status').getByText('Loading the source…').waitFor();
+      await lesson.page.evaluate((answer) => window.answer(answer), answer);
+      if (answer === 'served') break;
+      await lesson.page.getByRole('alert').getByText('The source could not be loaded').waitFor();
+      await lesson.button('Try again').click();
+    }
     await lesson.page.locator('.code__file').first().waitFor();
   },
 

@@ -223,6 +223,7 @@ export default {
     assert.equal(await other.locator('.task--solved').count(), 0);
     await solve(lesson);
     await other.locator('[data-id=two-terms].task--solved').waitFor();
+    assert.equal(await other.locator('.task--solved').count(), 1);
   },
 
   async 'a task leads to its lesson, which opens at it and as it asks'(visits) {
@@ -342,16 +343,6 @@ export default {
     await page.waitForSelector('[data-role=run]');
     await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
     await shown(page, 'course');
-  },
-
-  async 'a damaged course says what to do, and what is lacking is said'(visits) {
-    const { page } = await visits.visit({ path: '#/course?l=raft:two-te' });
-    await page.getByRole('alert').getByText('damaged').waitFor();
-    await page.getByRole('link', { name: 'Go to the lesson map' }).click();
-    await page.locator('.home__map').waitFor();
-    const other = await visits.visit({ path: '#/course?l=raft:gone;of-the-future&v=1' });
-    await other.page.getByRole('alert').getByText('raft/gone, of-the-future').waitFor();
-    assert.equal(await other.page.locator('[data-lesson]').count(), 1);
   },
 
   async 'a guide is printed black on white, without the bar, with its addresses'(visits) {

@@ -235,15 +235,4 @@ export default {
       assert.deepEqual(await lesson.page.locator('.stage').boundingBox(), before, `with ${branch} branches`);
     }
   },
-
-  async 'dot plays to the next event, and stands where a second press would have gone at once'(visits) {
-    const [played, jumped] = [await visits.visit(AT_START), await visits.visit(AT_START)];
-    for (const lesson of [played, jumped]) await lesson.unasked();
-    const { step } = await played.status();
-    await played.page.keyboard.press('.');
-    await played.until({ playing: true });
-    const { digest } = await played.until({ playing: false, step_min: step + 1 });
-    await jumped.next();
-    await jumped.until({ digest });
-  },
 };

@@ -198,20 +198,6 @@ async fn one_task_and_all_that_is_solved_are_handed_in_by_the_same_dialog() {
 }
 
 #[wasm_bindgen_test]
-async fn what_is_solved_in_another_tab_shows_at_once() {
-    begin();
-    let tasks = page(Page::Tasks, "").await;
-    assert!(tasks.all(".task--solved").is_empty());
-    keep("solved.raft", &format!("two-terms={}", link("raft")));
-    // The browser tells every tab but the one that did it.
-    let event = web_sys::Event::new("storage").expect("an event");
-    let window = web_sys::window().expect("a window");
-    window.dispatch_event(&event).expect("dispatched");
-    yew::scheduler::flush().await;
-    assert_eq!(tasks.all(".task--solved").len(), 1);
-}
-
-#[wasm_bindgen_test]
 async fn a_solved_task_is_handed_in_from_its_lesson() {
     begin();
     store::set("name", "Ada");

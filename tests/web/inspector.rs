@@ -18,10 +18,8 @@ use netsplit::ui::panels::waterfall::WaterfallPanel;
 use netsplit::ui::texts;
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::time::Duration;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::Element;
-use yew::platform::time::sleep;
 use yew::prelude::*;
 
 /// A callback that keeps what it is called with.
@@ -198,23 +196,6 @@ async fn the_code_has_the_handler_of_the_step_lit() {
     yew::scheduler::flush().await;
     assert!(lit(&panel).is_empty());
     assert!(panel.text(".code").contains(EN.more().code_unlit));
-}
-
-#[wasm_bindgen_test]
-async fn code_that_can_not_be_had_says_so_and_can_be_asked_for_again() {
-    fresh();
-    let props = yew::props!(netsplit::ui::panels::code::Props { lesson: "no-such-lesson", handler: None });
-    let panel = Mounted::<CodePanel>::with(props).await;
-    for _ in 0..200 {
-        if !panel.all("[role=alert]").is_empty() {
-            break;
-        }
-        assert_eq!(panel.text("[role=status]"), EN.more().code_coming);
-        sleep(Duration::from_millis(25)).await;
-    }
-    assert_eq!(panel.text("[role=alert]"), EN.more().code_missing);
-    click(&panel.named(EN.try_again)).await;
-    assert_eq!(panel.text("[role=status]"), EN.more().code_coming);
 }
 
 /// Two messages from A to B, sent at 10 and 60 ms, and received at 20 and 70 ms.

@@ -140,13 +140,21 @@ async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacki
     assert_eq!(open, format!("#/lesson/raft?course={COURSE}"));
     let change = course.named(LabStrings::EN.course_change);
     assert_eq!(href(&change), format!("#/teach?{COURSE}"));
+    drop(course);
+    let course = page(Page::Course, "l=raft:gone;of-the-future&v=1").await;
+    assert!(course.text("[data-role=lacking][role=alert]").contains("raft/gone, of-the-future"));
+    assert_eq!(course.all("[data-lesson]").len(), 1, "a lesson stays when all its tasks are gone");
 }
 
 #[wasm_bindgen_test]
 async fn a_damaged_course_says_what_to_do() {
     begin();
     let lab = LabStrings::EN;
-    for (query, words) in [("l=raft:two-terms;ret", lab.course_damaged), ("l=raft&v=9", lab.course_newer)] {
+    for (query, words) in [
+        ("l=raft:two-te", lab.course_damaged),
+        ("l=raft:two-terms;ret", lab.course_damaged),
+        ("l=raft&v=9", lab.course_newer),
+    ] {
         let course = page(Page::Course, query).await;
         assert_eq!(course.text("[role=alert]"), words);
         assert_eq!(href(&course.named(EN.to_home)), "#/");

@@ -263,6 +263,19 @@ async fn dot_plays_to_the_next_event_and_is_there_at_once_when_pressed_again() {
     press(&body(), ".").await;
     assert_eq!(page.fact("data-playing").as_deref(), Some("false"));
     assert_eq!(page.step(), step);
+    let digest = page.fact("data-digest").expect("a run that stands still has its digest");
+    drop(page);
+
+    let page = mount(raft()).await;
+    press(&body(), ".").await;
+    for _ in 0..500 {
+        if page.fact("data-playing").as_deref() == Some("false") {
+            break;
+        }
+        settle().await;
+    }
+    assert_eq!(page.fact("data-playing").as_deref(), Some("false"), "after one press it stops by itself");
+    assert_eq!((page.step(), page.fact("data-digest")), (step, Some(digest)));
 }
 
 #[wasm_bindgen_test]
