@@ -4,7 +4,7 @@
 //! reading, and are the best of the runs that begin within a second, at least three. Bytes per
 //! configuration are the growth of the peak, and are shown only for searches that
 //! are large enough to dominate it. `--features porcupine` adds the times of porcupine-rs, a port of
-//! Porcupine. Porcupine's own test data is used where `../shared/data/linearizability` has it.
+//! Porcupine. Porcupine's own test data is used if `NETSPLIT_HISTORIES` names its folder: see CONTRIBUTING.md.
 //!
 //! The targets are a verdict no later than porcupine-rs's on every history, and 100 bytes a configuration.
 
@@ -62,14 +62,17 @@ fn main() {
     }
 }
 
-/// The files of a folder of public data whose names end so.
+/// Porcupine's histories in a folder whose names end so. There are none only if the variable is not set.
 fn public(folder: &str, ending: &str) -> Vec<String> {
-    let folder = Path::new("../shared/data/linearizability").join(folder);
-    let files = fs::read_dir(folder).into_iter().flatten().flatten();
-    files
+    let Some(root) = env::var_os("NETSPLIT_HISTORIES") else { return Vec::new() };
+    let folder = Path::new(&root).join(folder);
+    let files = fs::read_dir(&folder).into_iter().flatten().flatten();
+    let texts: Vec<String> = files
         .filter(|file| file.file_name().to_string_lossy().ends_with(ending))
         .map(|file| fs::read_to_string(file.path()).expect("it can be read"))
-        .collect()
+        .collect();
+    assert!(!texts.is_empty(), "check NETSPLIT_HISTORIES: {} has no *{ending}", folder.display());
+    texts
 }
 
 /// Operations that never overlap, and therefore need no search.
@@ -120,7 +123,7 @@ fn timed(history: &Recording, patience: Duration) -> Timed {
 fn measure((name, model, texts): &Case) {
     let texts = texts();
     if texts.is_empty() {
-        return println!("| {name} | skipped: the files are not there |");
+        return println!("| {name} | skipped: needs NETSPLIT_HISTORIES |");
     }
     let patience = Duration::from_secs(1) / texts.len() as u32;
     let read = |text: &String| Recording::read(text, *model, None, &mut drop).expect("it is valid");

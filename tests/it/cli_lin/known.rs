@@ -1,17 +1,19 @@
 //! Recorded histories of known verdict. They are not in this repository, so these tests are ignored unless asked for;
-//! `cargo xtask test` asks for them where the folder is there.
+//! `cargo xtask test` asks for them if `NETSPLIT_HISTORIES` is set. CONTRIBUTING.md describes that folder.
 
 use super::{check, lin};
 use crate::common::cli::text;
 use serde_json::Value;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Instant;
 
 /// The histories of known verdict, as (model, path, whether it is linearizable).
 fn known() -> Vec<(&'static str, PathBuf, bool)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let folder = root.join("../shared/data/linearizability");
-    let verdicts = std::fs::read_to_string(folder.join("etcd/verdicts.csv")).expect("the verdicts are there");
+    let folder = std::env::var_os("NETSPLIT_HISTORIES").expect("NETSPLIT_HISTORIES names the folder of the histories");
+    let folder = PathBuf::from(folder);
+    let list = folder.join("etcd/verdicts.csv");
+    let verdicts = std::fs::read_to_string(&list)
+        .unwrap_or_else(|error| panic!("check NETSPLIT_HISTORIES: {}: {error}", list.display()));
     let mut known = Vec::new();
     for line in verdicts.lines().skip(1) {
         let (name, verdict) = line.split_once(',').expect("a name and a verdict");
@@ -27,7 +29,7 @@ fn known() -> Vec<(&'static str, PathBuf, bool)> {
 }
 
 #[test]
-#[ignore = "needs ../shared/data/linearizability"]
+#[ignore = "needs NETSPLIT_HISTORIES"]
 fn every_history_gets_its_known_verdict() {
     let known = known();
     assert!(known.len() >= 35, "only {} histories are there", known.len());
@@ -58,7 +60,7 @@ fn every_history_gets_its_known_verdict() {
 /// Histories that are linearizable, with one answer changed into what nobody wrote, are not: the
 /// known verdicts do not come about by saying yes to all that is called so.
 #[test]
-#[ignore = "needs ../shared/data/linearizability"]
+#[ignore = "needs NETSPLIT_HISTORIES"]
 fn a_known_history_with_a_false_answer_is_not_linearizable() {
     let known = known();
     let mut changed = 0;

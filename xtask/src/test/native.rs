@@ -16,8 +16,8 @@ use crate::chunks::io_error;
 use crate::run::{self, Heartbeat};
 use crate::tree::Tree;
 
-/// The recorded histories of known verdict, where `tests/it/cli_lin/known.rs` looks for them.
-const HISTORIES: &str = "../shared/data/linearizability";
+/// The variable that names the folder of the histories which `tests/it/cli_lin/known.rs` reads.
+const HISTORIES: &str = "NETSPLIT_HISTORIES";
 
 /// What makes a test binary tell the time of each test. That is unstable, and `RUSTC_BOOTSTRAP` allows it. Given to
 /// cargo, that variable would have dependencies compiled again, so the binaries are run from here.
@@ -95,12 +95,13 @@ fn runner(tree: &Tree, binary: &Path, package: &Path, depth: Depth) -> Command {
     runner.current_dir(package).env("CARGO_MANIFEST_DIR", package);
     runner.env("RUSTC_BOOTSTRAP", "1").env_remove("NETSPLIT_ALL");
     runner.envs((depth != Depth::Brief).then_some(("NETSPLIT_ALL", "1")));
-    let has_histories = tree.path(HISTORIES).join("etcd/verdicts.csv").is_file();
+    // A wrong folder must fail those tests, so only the variable is checked.
+    let has_histories = std::env::var_os(HISTORIES).is_some();
     runner.args(has_histories.then_some("--include-ignored"));
     runner
 }
 
-/// Whether a line reports a test that was skipped for want of [`HISTORIES`], which set-up cannot fetch.
+/// Whether a line reports a test that was skipped for want of [`HISTORIES`]. Set-up cannot fetch those files.
 fn lacks_histories(line: &str) -> bool {
     line.contains(&format!(" ... ignored, needs {HISTORIES}"))
 }
@@ -142,9 +143,9 @@ mod tests {
     }
 
     #[test]
-    fn the_histories_are_looked_for_where_the_tests_look() {
+    fn the_tests_of_histories_read_the_same_variable() {
         let tests = include_str!("../../../tests/it/cli_lin/known.rs");
-        assert!(tests.contains(&format!("join(\"{HISTORIES}\")")));
+        assert!(tests.contains(&format!("var_os(\"{HISTORIES}\")")));
         assert!(tests.contains(&format!("#[ignore = \"needs {HISTORIES}\"]")));
         assert!(lacks_histories(&format!("test a ... ignored, needs {HISTORIES}")));
         assert!(!lacks_histories("test a ... ignored, too slow"));
