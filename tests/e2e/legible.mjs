@@ -1,4 +1,5 @@
-// Whether the stage can be read at a card, as a browser draws it. walk.mjs asks this at every card of every lesson.
+// Whether the stage can be read at a card, as a browser draws it. walk.mjs asks this at a story's longest and fullest
+// cards, and in the thorough walk at every card.
 
 import assert from 'node:assert/strict';
 import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';

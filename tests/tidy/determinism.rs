@@ -11,7 +11,7 @@ const CLOCK: &str = "a run's time is virtual, in whole microseconds (sim::Micros
 const HASHED: &str = "its order differs from run to run and between targets, and so would a \
     replay: use a BTree collection or a vector";
 const THREAD: &str = "threads finish in another order in every replay, and the page has none; \
-    only src/explore may spread whole runs over them";
+    only crates/engine/src/explore may spread whole runs over them";
 const DRAWN: &str = "random numbers come from sim::Random, seeded by the run: anything else can \
     not be had again in a replay";
 const LIBM: &str = "a native maths library and wasm's differ in the last bit, and so would a \
