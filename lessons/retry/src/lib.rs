@@ -5,7 +5,6 @@ mod outlook;
 pub mod properties;
 pub mod protocol;
 pub mod protocols;
-mod refute;
 mod setup;
 mod spans;
 mod story;

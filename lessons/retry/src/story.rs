@@ -5,20 +5,20 @@ mod lost;
 mod storm;
 
 use super::view::{chart, measured};
-use super::{RetryLesson, experiments, outlook, refute, tasks};
+use super::{RetryLesson, experiments, outlook, tasks};
 use crate::protocol::{Client, FIRST_CLIENT, Node, Request, Retry, SERVICE};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
 
 type Script = kit::session::story::Script<Retry>;
 type Card = kit::session::story::Card<Retry>;
 
 impl Teaching for RetryLesson {
-    kit::scripts![lost, storm, jitter];
+    kit::teaching!([lost, storm, jitter], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Retry>, lang: Lang) -> Option<Outlook> {
@@ -26,15 +26,6 @@ impl Teaching for RetryLesson {
     }
     fn gauges(world: &World<Retry>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         chart::gauges(world, past, lang).unwrap_or_default()
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Retry>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Retry>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Retry>> {
-        refute::refutations()
     }
     fn requests(world: &World<Retry>) -> Vec<(NodeId, Request)> {
         let asks = |id| [Request::Pay { amount: 5 }, Request::Quote].map(|request| (id, request));
@@ -58,7 +49,7 @@ fn somebody_asks(_: &World<Retry>, records: &[Record<Retry>]) -> bool {
     records.iter().any(asks)
 }
 
-fn is_answer(records: &[Record<Retry>]) -> bool {
+pub(super) fn is_answer(records: &[Record<Retry>]) -> bool {
     answers(records).next().is_some()
 }
 
@@ -76,7 +67,7 @@ pub(super) fn goodput_percent(world: &World<Retry>) -> u64 {
 }
 
 /// So many answers, as a share of the requests that clients make per second.
-pub(super) fn percent_of_load(retry: &Retry, good: u64) -> u64 {
+fn percent_of_load(retry: &Retry, good: u64) -> u64 {
     let asked_milli = u64::from(retry.clients) * 1_000_000_000 / retry.client_period.0.max(1);
     (good * 100_000).checked_div(asked_milli).unwrap_or(0)
 }
