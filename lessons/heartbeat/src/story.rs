@@ -8,12 +8,12 @@ pub use phi::{phi, runs, silence_us};
 
 use crate::properties::trusts;
 use crate::protocol::{Heartbeat, Never, Note};
-use crate::{HeartbeatLesson as This, experiments, outlook, refute, tasks};
+use crate::{HeartbeatLesson as This, experiments, outlook, tasks};
 use engine::i18n::Lang;
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{crash, crashed, is_down, notes};
 
 type Script = kit::session::story::Script<Heartbeat>;
@@ -25,20 +25,11 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 
 impl Teaching for This {
-    kit::scripts![timeout, phi, swim];
+    kit::teaching!([timeout, phi, swim], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Heartbeat>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Heartbeat>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Heartbeat>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Heartbeat>> {
-        refute::refutations()
     }
     /// These nodes take no requests.
     fn requests(_: &World<Heartbeat>) -> Vec<(NodeId, Never)> {
