@@ -4,30 +4,27 @@ use crate::ClockSyncLesson as This;
 use crate::clocks::{Step, client, interval, is_outside, is_time_server_wrong, ms, runaway, server, true_us};
 use crate::protocol::ClockSync;
 use crate::setup::BROKEN;
-use engine::checks::{Kind, Monitor, Watch, sometimes};
+use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::World;
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{answers, given, remember, settles};
-
-/// The id, the kind, the name and the claim of a property.
-type Row = (&'static str, Kind, Text, Text);
+use kit::{PropertyRow, answers, given, property, remember, settles};
 
 #[rustfmt::skip]
-const CONTAINS: Row = ("contains", Kind::Always, Text::new("Intervals contain true time", "区间包含真实时间"), Text::new(
+const CONTAINS: PropertyRow = ("contains", Kind::Always, Text::new("Intervals contain true time", "区间包含真实时间"), Text::new(
     "True time lies within the interval of every server that has synchronised.",
     "每台同步过的服务器，其区间都包含真实时间。"));
 #[rustfmt::skip]
-const ORDER: Row = ("order", Kind::Always, Text::new("Later writes have larger stamps", "后写的时间戳更大"), Text::new(
+const ORDER: PropertyRow = ("order", Kind::Always, Text::new("Later writes have larger stamps", "后写的时间戳更大"), Text::new(
     "A write that begins after another was answered gets a larger stamp.",
     "一次写入得到答复之后才开始的写入，会得到更大的时间戳。"));
 #[rustfmt::skip]
-const SYNCHRONISED: Row = ("synchronised", Kind::Eventually, Text::new("Servers get an interval", "服务器终会得到区间"), Text::new(
+const SYNCHRONISED: PropertyRow = ("synchronised", Kind::Eventually, Text::new("Servers get an interval", "服务器终会得到区间"), Text::new(
     "After the last fault, every server runs and has an interval.",
     "最后一次故障之后，每台服务器都在运行，并且有自己的区间。"));
 #[rustfmt::skip]
-const ANSWERED: Row = ("answered", Kind::Eventually, Text::new("Writes are answered", "写入终会得到答复"), Text::new(
+const ANSWERED: PropertyRow = ("answered", Kind::Eventually, Text::new("Writes are answered", "写入终会得到答复"), Text::new(
     "After the last fault, the client has no write that still waits. If it lost one in a crash, a later one is answered.",
     "最后一次故障之后，客户端没有仍在等待的写入。如果它在崩溃中丢了一次写入，之后的写入会得到答复。"));
 
@@ -61,8 +58,8 @@ impl Claims for This {
             missed(world, step).filter(|_| !*was_breached)
         });
         let mut all = vec![
-            watch(CONTAINS, contains).unless(sometimes(breach)).regardless(sometimes(missed)),
-            watch(SYNCHRONISED, settles(all_have_one, all_have_intervals)),
+            property(CONTAINS, contains).unless(sometimes(breach)).regardless(sometimes(missed)),
+            property(SYNCHRONISED, settles(all_have_one, all_have_intervals)),
         ];
         if Self::protocol(params).has_writes {
             let order = remember(|(was_breached, last): &mut (bool, Option<i64>), world, step| {
@@ -70,15 +67,11 @@ impl Claims for This {
                 reversed(last, world, step).filter(|_| !*was_breached)
             });
             let is_done = Text::new("No write waits.", "没有写入在等待。");
-            all.push(watch(ORDER, order).unless(sometimes(breach)).regardless(remember(reversed)));
-            all.push(watch(ANSWERED, settles(is_done, |world| client(world).is_some_and(|it| it.queue.is_empty()))));
+            all.push(property(ORDER, order).unless(sometimes(breach)).regardless(remember(reversed)));
+            all.push(property(ANSWERED, settles(is_done, |world| client(world).is_some_and(|it| it.queue.is_empty()))));
         }
         all
     }
-}
-
-fn watch((id, kind, name, claim): Row, monitor: impl Monitor<ClockSync>) -> Watch<ClockSync> {
-    Watch::new(id, kind, name, claim, monitor)
 }
 
 fn all_have_intervals(world: &World<ClockSync>) -> bool {
@@ -92,7 +85,7 @@ fn breach(world: &World<ClockSync>, _: Step) -> Option<Text> {
     }
 }
 
-pub fn missed(world: &World<ClockSync>, _: Step) -> Option<Text> {
+fn missed(world: &World<ClockSync>, _: Step) -> Option<Text> {
     let id = world.protocol().server_ids().find(|id| is_outside(world, *id))?;
     let (it, now) = (interval(world, id)?, true_us(world));
     // Rounded up, so that a miss is never one of zero.

@@ -11,14 +11,14 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, each_asks, is_awake, talks};
 
 type Script = kit::session::story::Script<ClockSync>;
 type Card = kit::session::story::Card<ClockSync>;
 
 impl Teaching for This {
-    kit::scripts![wrong, commit_wait];
+    kit::teaching!([wrong, commit_wait], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<ClockSync>, lang: Lang) -> Option<Outlook> {
@@ -54,15 +54,6 @@ impl Teaching for This {
             (TIME, say!(lang, "Every server can reach T.", "每台服务器都能联系到 T。"))
         };
         Some(Outlook::new(Some(node), sentence))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, ClockSync>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<ClockSync>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<ClockSync>> {
-        tasks::refutations()
     }
     fn requests(world: &World<ClockSync>) -> Vec<(NodeId, Request)> {
         match world.protocol().has_writes {

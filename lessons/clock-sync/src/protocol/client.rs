@@ -1,4 +1,4 @@
-//! The client begins each write when the one before it is answered, so their true order is known (section 4.1.2).
+//! The client begins each write when the one before it is answered, so their true order is known.
 
 use super::{Client, ClockSync, Disk, Message, Note, Reply, Request, Timer};
 use engine::sim::{Cx, Micros, NodeId};
@@ -9,7 +9,7 @@ const RESEND: Micros = Micros::from_ms(500);
 const QUEUE_MAX: usize = 4;
 
 impl ClockSync {
-    /// Takes a user's write (section 4.1.2).
+    /// Takes a user's write.
     pub(super) fn queue_write(&self, client: &mut Client, disk: &mut Disk, at: NodeId, cx: &mut Cx<Self>) {
         if client.queue.len() == QUEUE_MAX {
             return cx.note(Note::Declined);
@@ -28,7 +28,7 @@ impl ClockSync {
         }
     }
 
-    /// Sends the write that is under way, for the first time or again (section 4.1.2).
+    /// Sends the write that is under way, for the first time or again.
     pub(super) fn send_write(&self, client: &Client, disk: &Disk, cx: &mut Cx<Self>) {
         if let Some(at) = client.queue.first() {
             cx.send(*at, Message::Write { op: disk.op });
@@ -36,7 +36,7 @@ impl ClockSync {
         }
     }
 
-    /// Answers the user, and begins the next write (section 4.1.2).
+    /// Answers the user, and begins the next write.
     pub(super) fn on_committed(&self, client: &mut Client, disk: &mut Disk, op: u64, stamp_us: i64, cx: &mut Cx<Self>) {
         if op != disk.op || client.queue.is_empty() {
             return;

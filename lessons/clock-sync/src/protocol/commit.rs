@@ -1,4 +1,4 @@
-//! Stamps and the commit wait (section 4.1.2).
+//! Stamps and the commit wait.
 
 use super::sync::MILLION;
 use super::{CLIENT, ClockSync, Message, Note, Server, Timer, Variant, Write};
@@ -8,7 +8,7 @@ use engine::sim::{Cx, Micros};
 const WAIT_MIN: Micros = Micros(10);
 
 impl ClockSync {
-    /// Takes a write. If it is the last one again, its answer may have been lost (section 4.1.2).
+    /// Takes a write. If it is the last one again, its answer may have been lost.
     pub(super) fn on_write(&self, server: &mut Server, op: u64, cx: &mut Cx<Self>) {
         match server.write.filter(|it| it.op == op) {
             Some(Write { stamped: Some((stamp_us, _)), is_committed: true, .. }) => {
@@ -25,7 +25,7 @@ impl ClockSync {
         }
     }
 
-    /// Stamps the write with the latest time that it can be, and answers once that is surely past (section 4.1.2).
+    /// Stamps the write with the latest time that it can be, and answers once that is surely past (Spanner section 4.1.2).
     /// A timer proves nothing, so the interval is read again when it fires.
     pub(super) fn try_commit(&self, server: &mut Server, cx: &mut Cx<Self>) {
         let (now, local_us) = (self.now(server, cx), self.local_us(cx));

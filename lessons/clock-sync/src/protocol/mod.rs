@@ -1,5 +1,5 @@
-//! Clock synchronisation as in NTP ([RFC 5905][section 8]), with the intervals and the commit wait of Spanner
-//! ([Corbett and others 2012][paper]).
+//! Clock synchronisation as in NTP ([RFC 5905]), with the intervals and the commit wait of Spanner
+//! ([Corbett and others 2012][Spanner]).
 //!
 //! # What it solves
 //! A server wants to know the time, and how wrong its answer may be. With that, servers can stamp writes in their true
@@ -29,8 +29,8 @@
 //!   copy of an earlier write again, and the client ignores that answer. A write with data would need a record of its id.
 //! - A monotonic clock goes on through a restart, so its reading names a question for ever. A real one starts again.
 //!
-//! [section 8]: https://www.rfc-editor.org/rfc/rfc5905#section-8
-//! [paper]: https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett
+//! [RFC 5905]: https://www.rfc-editor.org/rfc/rfc5905#section-8
+//! [Spanner]: https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett
 
 mod client;
 mod commit;

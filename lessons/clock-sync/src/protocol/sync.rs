@@ -1,4 +1,4 @@
-//! Measuring the time (section 8), and the interval that follows from a measurement.
+//! Measuring the time, and the interval that follows from a measurement.
 
 use super::{ClockSync, Interval, Message, Note, RESEND, Sample, Server, TIME, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -8,7 +8,7 @@ pub(super) const MILLION: i128 = 1_000_000;
 const ROUNDING_US: i64 = 2;
 
 impl ClockSync {
-    /// Asks the time server (section 8). A reply to an earlier question no longer counts.
+    /// Asks the time server (RFC 5905 section 8). A reply to an earlier question no longer counts.
     pub(super) fn ask_time(&self, server: &mut Server, cx: &mut Cx<Self>) {
         let asked_us = self.local_us(cx);
         server.asked_us = Some(asked_us);
@@ -18,14 +18,14 @@ impl ClockSync {
         cx.arm(Timer::Poll, self.poll);
     }
 
-    /// The time server answers with its clock (section 8).
+    /// The time server answers with its clock (RFC 5905 section 8).
     pub(super) fn on_ask(&self, from: NodeId, asked_us: i64, cx: &mut Cx<Self>) {
         let time_us = cx.now_us();
         cx.note(Note::Answered { time_us });
         cx.send(from, Message::Time { asked_us, time_us });
     }
 
-    /// Takes the reply to the open question as the new measurement (section 8).
+    /// Takes the reply to the open question as the new measurement (RFC 5905 section 8).
     pub(super) fn on_time(&self, server: &mut Server, answers_us: i64, time_us: i64, cx: &mut Cx<Self>) {
         let answered_us = self.local_us(cx);
         let asked = server.asked_us.filter(|open| *open == answers_us || self.variants.has(Variant::AnyReply));
@@ -46,7 +46,7 @@ impl ClockSync {
         self.try_commit(server, cx);
     }
 
-    /// Tells a program the time, as `TT.now()` does in the paper.
+    /// Tells a program the time, as `TT.now()` does in Spanner.
     pub(super) fn read_time(&self, server: &Server, cx: &mut Cx<Self>) {
         cx.note(match self.now(server, cx) {
             Some(Interval { earliest_us, latest_us, .. }) => Note::Read { earliest_us, latest_us },
