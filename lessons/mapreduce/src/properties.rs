@@ -5,28 +5,25 @@ use crate::job::{Step, final_lines, has_ended, job, right_counts, wrong_lines};
 use crate::protocol::{COORDINATOR, MapReduce, Request, Variant, line_of};
 use crate::setup::BROKEN;
 use crate::words::{counts, lines};
-use engine::checks::{Kind, Monitor, Watch, sometimes};
+use engine::checks::{Kind, Watch, sometimes};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::i18n::{Text, say, text};
 use engine::sim::{Micros, NodeId, Random, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{ask, both, given, settles, wiped};
-
-/// The id, the kind, the name and the claim of a property.
-type Row = (&'static str, Kind, Text, Text);
+use kit::{PropertyRow, ask, both, given, property, settles, wiped};
 
 #[rustfmt::skip]
-const RESULT: Row = ("result", Kind::Always, Text::new("Final files are right", "最终文件正确"), Text::new(
+const RESULT: PropertyRow = ("result", Kind::Always, Text::new("Final files are right", "最终文件正确"), Text::new(
     "A final file is absent, or has exactly the counts that one machine would get.",
     "最终文件要么还不存在，要么与单机算出的计数完全相同。"));
 #[rustfmt::skip]
-const COUNTER: Row = ("counter", Kind::Always, Text::new("Each map counts once", "每个 Map 只算一次"), Text::new(
+const COUNTER: PropertyRow = ("counter", Kind::Always, Text::new("Each map counts once", "每个 Map 只算一次"), Text::new(
     "The coordinator's counter has the words of each map at most once.",
     "协调者的计数器里，每个 Map 的单词至多计入一次。"));
 #[rustfmt::skip]
-const ENDS: Row = ("ends", Kind::Eventually, Text::new("The job ends", "作业终会结束"), Text::new(
+const ENDS: PropertyRow = ("ends", Kind::Eventually, Text::new("The job ends", "作业终会结束"), Text::new(
     "After the last fault, the job has ended, and the store has both final files.",
     "最后一次故障之后，作业会结束，文件存储里有两个最终文件。"));
 
@@ -48,9 +45,9 @@ impl Claims for This {
         let has_files =
             |world: &World<MapReduce>| has_ended(world) && (0..2).all(|it| final_lines(world, it).is_some());
         vec![
-            watch(RESULT, sometimes(wrong_file)),
-            watch(COUNTER, sometimes(overcount)),
-            watch(ENDS, settles(is_done, has_files)),
+            property(RESULT, sometimes(wrong_file)),
+            property(COUNTER, sometimes(overcount)),
+            property(ENDS, settles(is_done, has_files)),
         ]
     }
 
@@ -64,10 +61,6 @@ impl Claims for This {
         }
         acts
     }
-}
-
-fn watch((id, kind, name, claim): Row, monitor: impl Monitor<MapReduce>) -> Watch<MapReduce> {
-    Watch::new(id, kind, name, claim, monitor)
 }
 
 fn wrong_file(world: &World<MapReduce>, _: Step) -> Option<Text> {

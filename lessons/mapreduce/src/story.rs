@@ -12,14 +12,14 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Lesson, Outlook, Params, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
 use kit::{ask, is_awake, talks};
 
 type Script = kit::session::story::Script<MapReduce>;
 type Card = kit::session::story::Card<MapReduce>;
 
 impl Teaching for This {
-    kit::scripts![undone, straggler, twice];
+    kit::teaching!([undone, straggler, twice], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<MapReduce>, lang: Lang) -> Option<Outlook> {
@@ -46,15 +46,6 @@ impl Teaching for This {
             ),
         };
         Some(Outlook::new(Some(COORDINATOR), sentence))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, MapReduce>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<MapReduce>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<MapReduce>> {
-        tasks::refutations()
     }
     fn requests(_: &World<MapReduce>) -> Vec<(NodeId, Request)> {
         vec![(COORDINATOR, Request::Start)]

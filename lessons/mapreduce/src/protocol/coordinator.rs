@@ -1,10 +1,10 @@
-//! The coordinator hands out tasks, and repeats those that are lost (section 3.1, section 3.3 and section 3.6).
+//! The coordinator hands out tasks, and repeats those that are lost.
 
 use super::{Attempt, Disk, Job, MapReduce, Message, Note, PINGS_MISSED_MAX, Task, Timer, Variant, line_of};
 use engine::sim::{Cx, Micros, NodeId};
 
 impl MapReduce {
-    /// Starts the job (section 3.1).
+    /// Starts the job.
     pub(super) fn start_job(&self, missed: &[u8], disk: &mut Disk, cx: &mut Cx<Self>) {
         let job = disk.job.insert(Job { began: cx.monotonic(), ..Job::default() });
         self.resume_job(Some(job), cx);
@@ -41,7 +41,7 @@ impl MapReduce {
         cx.arm(Timer::Ping, self.ping_interval());
     }
 
-    /// A worker that has restarted answers pings, but may have lost tasks and outputs (section 3.3).
+    /// A worker that has restarted answers pings, but may have lost tasks and outputs.
     pub(super) fn on_alive(
         &self,
         missed: &mut [u8],

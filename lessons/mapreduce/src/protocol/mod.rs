@@ -1,4 +1,4 @@
-//! MapReduce, counting words ([Dean and Ghemawat 2004][paper]).
+//! MapReduce, counting words ([Dean and Ghemawat 2004][paper]). The sections that comments cite are of that paper.
 //!
 //! # What it solves
 //! A job is spread over workers that may fail or be slow. Its result should be that of one machine that never fails.

@@ -1,4 +1,4 @@
-//! A worker runs maps and reduces (section 3.1).
+//! A worker runs maps and reduces.
 
 use super::{
     COORDINATOR, Counts, Disk, Line, MapReduce, Message, Note, Output, Running, STEPS, STORE, STRAGGLES, Task, Timer,
@@ -7,7 +7,7 @@ use super::{
 use engine::sim::{Cx, Micros, NodeId};
 
 impl MapReduce {
-    /// Begins an attempt, in the place of an older one (section 3.1).
+    /// Begins an attempt, in the place of an older one.
     pub(super) fn on_run(
         &self,
         worker: &mut Worker,
@@ -59,7 +59,7 @@ impl MapReduce {
         cx.send(COORDINATOR, Message::Done { task: Task::Map(map), number });
     }
 
-    /// Answers a ping (section 3.3), and repeats what the reduce still waits for.
+    /// Answers a ping, and repeats what the reduce still waits for.
     pub(super) fn on_ping(
         &self,
         worker: &mut Worker,
@@ -132,7 +132,7 @@ impl MapReduce {
         }
     }
 
-    /// A reduce is done when its file is final (section 3.3).
+    /// A reduce is done when its file is final.
     pub(super) fn on_renamed(&self, worker: &mut Worker, number: u32, cx: &mut Cx<Self>) {
         if let Some(running) = worker.reduce.take_if(|it| (it.number, it.steps) == (number, STEPS)) {
             let task = Task::Reduce(running.index);
