@@ -7,7 +7,6 @@ pub mod properties;
 pub mod protocol;
 #[cfg(not(target_arch = "wasm32"))]
 mod published;
-mod refute;
 mod setup;
 mod story;
 mod tasks;

@@ -8,36 +8,29 @@ mod pre_vote;
 mod reads;
 mod repair;
 
-use super::{RaftLesson, experiments, outlook, refute, tasks};
+pub use parts::log;
+
+use super::{RaftLesson, experiments, outlook, tasks};
 use crate::protocol::{Change, Command, Raft, Role};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Teaching};
 
 type Script = kit::session::story::Script<Raft>;
 type Card = kit::session::story::Card<Raft>;
 
 impl Teaching for RaftLesson {
-    kit::scripts![election, repair, figure_8, reads, pre_vote, members];
+    kit::teaching!([election, repair, figure_8, reads, pre_vote, members], tasks);
     const SAFE_TASKS: &'static [&'static str] = &["lost-entry"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Raft>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }
-    fn conditions(task: &str, seen: &Seen<'_, Raft>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Raft>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Raft>> {
-        refute::refutations()
-    }
     #[cfg(not(target_arch = "wasm32"))]
-    fn published() -> Vec<Refutation<Raft>> {
+    fn published() -> Vec<kit::session::Refutation<Raft>> {
         super::published::runs()
     }
     fn requests(world: &World<Raft>) -> Vec<(NodeId, Command)> {
