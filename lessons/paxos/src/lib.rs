@@ -6,7 +6,6 @@ pub mod properties;
 pub mod protocol;
 #[cfg(not(target_arch = "wasm32"))]
 mod published;
-mod refute;
 mod rows;
 mod setup;
 mod story;

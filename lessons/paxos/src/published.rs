@@ -4,13 +4,11 @@ use super::PaxosLesson as This;
 use super::story::chosen;
 use crate::protocol::{Decree, Paxos, Value};
 use engine::checks::Monitor;
-use engine::i18n::Text;
 use kit::session::Refutation;
-use kit::{mistake, seen};
+use kit::{mistake, when};
 
 fn chooses<const VALUE: Value>() -> impl Monitor<Paxos> {
-    let text = Text::new("the expected value is chosen", "选定了预期的值");
-    seen::<Paxos>(text, |world, _| chosen(world).is_some_and(|vote| vote.decree == Decree::Value(VALUE)))
+    when::<Paxos>(|world, _| chosen(world).is_some_and(|vote| vote.decree == Decree::Value(VALUE)))
 }
 
 /// The runs, each with the outcome under the correct protocol.

@@ -6,38 +6,29 @@ mod one_value;
 
 use crate::protocol::{Message, Mode, Note, Paxos, Phase, Request, Vote};
 use crate::view::{fruitless, value_words};
-use crate::{PaxosLesson, experiments, outlook, refute, tasks};
+use crate::{PaxosLesson, experiments, outlook, tasks};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
-use kit::session::{Outlook, Refutation, Seen, SeenMessage, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, SeenMessage, Teaching};
 use kit::{noted, register, told};
 
 type Script = kit::session::story::Script<Paxos>;
 type Card = kit::session::story::Card<Paxos>;
-type Step<'a> = &'a [Record<Paxos>];
+pub type Step<'a> = &'a [Record<Paxos>];
 
 impl Teaching for PaxosLesson {
-    kit::scripts![one_value, many_values, duel];
+    kit::teaching!([one_value, many_values, duel], tasks);
     const SAFE_TASKS: &'static [&'static str] = &["overruled"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Paxos>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }
-    fn conditions(task: &str, seen: &Seen<'_, Paxos>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Paxos>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Paxos>> {
-        refute::refutations()
-    }
     #[cfg(not(target_arch = "wasm32"))]
-    fn published() -> Vec<Refutation<Paxos>> {
+    fn published() -> Vec<kit::session::Refutation<Paxos>> {
         super::published::runs()
     }
     fn requests(world: &World<Paxos>) -> Vec<(NodeId, Request)> {

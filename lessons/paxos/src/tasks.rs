@@ -1,109 +1,45 @@
-//! The tasks: goals that a run can reach, a script that does, and a tempting one that does not.
+//! The tasks, and the runs that refute common mistakes.
 
-use super::PaxosLesson as This;
-use super::story::{chosen, leads};
-use crate::protocol::{Decree, Message, Note, Paxos};
+use crate::PaxosLesson as This;
+use crate::protocol::{Decree, Message, Note, Paxos, Phase, Proposer};
+use crate::story::{Step, chosen, leads};
 use crate::view::{names, value_words};
 use engine::checks::Monitor;
-use engine::i18n::{Lang, Text, say};
-use engine::sim::{Micros, NodeId, Record, World};
-use kit::session::{Seen, Task, TaskCondition};
-use kit::{lasting, noted, notes, remember, seen, task};
-
-/// How many ballots have to fail.
-const DUEL_BALLOTS: u32 = 8;
-
-fn is_outbid(note: &Note) -> bool {
-    matches!(note, Note::Preempted { .. })
-}
-
-/// Counts ballots that were abandoned for higher ones before anything was chosen.
-pub fn duel(abandoned: &mut u32, world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {
-    for (_, note) in notes(records) {
-        let fails = is_outbid(note) && chosen(world).is_none();
-        *abandoned += u32::from(fails);
-    }
-    (*abandoned >= DUEL_BALLOTS).then(|| {
-        Text::new(
-            "eight ballots were abandoned for higher ones, yet nothing is chosen",
-            "八个提案因更高的编号而放弃，却什么也没有选定",
-        )
-    })
-}
-
-/// A value is chosen, no node knows it, and no message in flight could reveal it.
-pub fn unknown_choice() -> impl Monitor<Paxos> {
-    let text = Text::new(
-        "a value is chosen, but no machine knows it, and no message is on its way",
-        "一个值已选定，却没有任何机器知道，也没有消息在途",
-    );
-    seen::<Paxos>(text, |world, _| chosen(world).is_some() && knowers(world).is_empty() && news(world) == 0)
-}
-
-/// The machines that know a chosen value, on their disks if they are down.
-fn knowers(world: &World<Paxos>) -> Vec<NodeId> {
-    let knows = |id: &NodeId| world.slot(*id).is_some_and(|slot| !slot.disk.ledger.is_empty());
-    world.protocol().machine_ids().filter(knows).collect()
-}
-
-/// How many messages in flight could reveal a choice.
-fn news(world: &World<Paxos>) -> usize {
-    let tells = |message: &Message| matches!(message, Message::Accepted { .. } | Message::Chosen { .. });
-    world.in_flight().values().filter(|flight| tells(&flight.payload)).count()
-}
-
-fn add_accepted(accepted: &mut Vec<Decree>, note: &Note) {
-    if let Note::Accepted { vote, .. } = note
-        && !accepted.contains(&vote.decree)
-    {
-        accepted.push(vote.decree);
-    }
-}
-
-/// Remembers the values that acceptors accepted.
-pub fn overruled(accepted: &mut Vec<Decree>, world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {
-    notes(records).for_each(|(_, note)| add_accepted(accepted, note));
-    let chosen = chosen(world)?.decree;
-    let overruled = accepted.iter().any(|accepted| *accepted != chosen);
-    overruled.then(|| Text::new("a value was accepted, and another is chosen", "有一个值曾被接受，选定的却是另一个"))
-}
-
-#[rustfmt::skip]
-fn learns_no_op(note: &Note) -> bool {
-    matches!(note, Note::Learned { decree: Decree::NoOp, .. })
-}
-
-fn gap_filled() -> impl Monitor<Paxos> {
-    let text = Text::new("a no-op is chosen", "一个空操作被选定");
-    seen(text, |_, records| noted(records, |_, note| learns_no_op(note)))
-}
-
-fn leaders(world: &World<Paxos>) -> Vec<NodeId> {
-    let machines = world.protocol().machine_ids();
-    machines.filter(|id| leads(world, *id)).collect()
-}
-
-/// Two machines have led at once for a second.
-pub fn two_leaders() -> impl Monitor<Paxos> {
-    let text = Text::new("two machines have led for a second", "两台机器同时自认为领导者已达一秒");
-    lasting::<Paxos>(Micros::from_s(1), text, |world| leaders(world).len() >= 2)
-}
-
-/// A rule that was built gets on: acceptors choose a value.
-fn chooses() -> impl Monitor<Paxos> {
-    let text = Text::new("a value is chosen", "选定了一个值");
-    seen::<Paxos>(text, |world, _| chosen(world).is_some())
-}
+use engine::i18n::{Lang, say};
+use engine::sim::{Micros, NodeId, World};
+use kit::session::{Refutation, Task};
+use kit::{Memory, add_once, checklist, mistake, noted, notes, task, when};
 
 /// The tasks; their words are in the prose under `task.<id>`.
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Paxos>> {
     vec![
-        task!("overruled", ["mode" = "single", "variant" = "none"], remember(overruled)),
-        task!("unknown", ["mode" = "single", "variant" = "none"], unknown_choice()),
-        task!("duel", ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0], remember(duel)),
-        task!("two-leaders", ["mode" = "multi", "variant" = "none"], two_leaders()),
-        task!("gap", ["mode" = "multi", "variant" = "none", "clients" = 2], gap_filled()),
+        task!("overruled", ["mode" = "single", "variant" = "none"], |world, _, it: Progress| {
+            it.values(world) >= 2 => ("2 different values were accepted (now {})", "有 2 个不同的值被接受过（目前：{}）", it.values(world));
+            chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
+        }),
+        task!("unknown", ["mode" = "single", "variant" = "none"], |world, _| {
+            news(world) == 0 => ("no votes or announcements are on their way (now {})", "没有投票或选定通知在途（目前：{}）", news(world));
+            knowers(world) == 0 => ("no machines know a chosen value (now {})", "没有机器知道选定的值（目前：{}）", knowers(world));
+            chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
+        }),
+        task!("duel", ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0], |world, _, it: Progress| {
+            chosen(world).is_none() => (|lang| with_choice("nothing is chosen", "尚未选定任何值", world, lang));
+            it.abandoned >= 8 => ("8 ballots are abandoned for higher ones (now {})", "8 个提案因更高的编号而放弃（目前：{}）", it.abandoned);
+        }),
+        task!("two-leaders", ["mode" = "multi", "variant" = "none"], |world, _| {
+            milestone leaders(world).count() >= 1
+                => (|lang| with_names("one machine leads", "有一台机器是领导者", &mut leaders(world).take(1), world, lang));
+            leaders(world).count() >= 2
+                => (|lang| with_names("another leads at the same time", "另一台同时也是领导者", &mut leaders(world).skip(1), world, lang));
+            lasts Micros::from_s(1);
+        }),
+        task!("gap", ["mode" = "multi", "variant" = "none", "clients" = 2], |_, step| {
+            milestone once noted(step, |_, note| matches!(note, Note::Proposed { decree: Decree::NoOp, .. }))
+                => ("a new leader proposes a no-op for a gap", "新领导者为空缺提出空操作");
+            noted(step, |_, note| matches!(note, Note::Learned { decree: Decree::NoOp, .. }))
+                => ("a machine learns that it is chosen", "有机器得知它已被选定");
+        }),
         task!("break-promise", ["mode" = "single", "variant" = "promise-forgotten"], breaks "one-chosen"),
         task!("break-votes", ["mode" = "single", "variant" = "votes-ignored"], breaks "one-chosen"),
         task!("break-quorums", ["mode" = "single", "variant" = "quorums-apart"], breaks "one-chosen"),
@@ -115,77 +51,118 @@ pub fn tasks() -> Vec<Task<Paxos>> {
     ]
 }
 
-/// What the goal of a task asks, and how things stand.
-pub fn conditions(task: &str, seen: &Seen<'_, Paxos>, lang: Lang) -> Vec<TaskCondition> {
-    let world = seen.world;
-    let condition = |is_met, en: &'static str, zh, now: &str| {
-        let asked = lang.pick(en, zh);
-        let words = if now.is_empty() {
-            asked.to_owned()
-        } else {
-            say!(lang, "{asked} (now {now})", "{asked}（目前：{now}）")
-        };
-        TaskCondition::new(is_met, words)
-    };
-    let who = |nodes: &[NodeId]| names(world.protocol(), nodes, lang);
-    let (mut accepted, mut outbid) = (Vec::new(), 0);
-    for (_, note) in seen.records.iter().flat_map(|record| notes(core::slice::from_ref(*record))) {
-        outbid += u32::from(is_outbid(note));
-        if task == "overruled" {
-            add_accepted(&mut accepted, note);
+/// The refutations, in the order of the prose.
+#[rustfmt::skip]
+pub fn refutations() -> Vec<Refutation<Paxos>> {
+    vec![
+        mistake!("highest-wins", "highest-wins", [], when(highest_ballot_gives_way)),
+        mistake!("promise-elects", "promise-elects", [], when(quorum_was_not_enough)),
+        mistake!("accepted-is-chosen", "overruled", [], solves "overruled"),
+        mistake!("chosen-is-known", "unknown", [], solves "unknown"),
+        mistake!("always-ends", "duel", ["proposers" = 5, "backoff_ms" = 0], solves "duel"),
+        mistake!("one-leader", "two-leaders", ["mode" = "multi"], solves "two-leaders"),
+        mistake!("most-votes", "most-votes", [], when(most_reports_lose)),
+    ]
+}
+
+/// A rule that was built must also make progress.
+fn chooses() -> impl Monitor<Paxos> {
+    checklist!(|world, _| {
+        chosen(world).is_some() => ("a value is chosen", "有一个值被选定");
+    })
+}
+
+/// What the tasks about a single value need to know of a run.
+#[derive(Clone, Hash, Default)]
+struct Progress {
+    accepted: Vec<Decree>,
+    /// The ballots that were abandoned for higher ones while nothing was chosen.
+    abandoned: u32,
+}
+
+impl Memory<Paxos> for Progress {
+    fn observe(&mut self, world: &World<Paxos>, step: Step) {
+        for (_, note) in notes(step) {
+            match note {
+                Note::Accepted { vote, .. } => add_once(&mut self.accepted, vote.decree),
+                Note::Preempted { .. } if chosen(world).is_none() => self.abandoned += 1,
+                _ => {}
+            }
         }
     }
+}
+
+impl Progress {
+    /// How many different values were accepted: the chosen one, and the others.
+    fn values(&self, world: &World<Paxos>) -> usize {
+        let chosen = chosen(world).map(|vote| vote.decree);
+        usize::from(chosen.is_some()) + self.accepted.iter().filter(|it| Some(**it) != chosen).count()
+    }
+}
+
+/// A line's words, and how things stand if there is something to tell.
+fn with_now(asked: &str, now: &str, lang: Lang) -> String {
+    if now.is_empty() { asked.to_owned() } else { say!(lang, "{asked} (now {now})", "{asked}（目前：{now}）") }
+}
+
+fn with_choice(en: &str, zh: &str, world: &World<Paxos>, lang: Lang) -> String {
     let value = chosen(world).map_or_else(String::new, |vote| value_words(vote.decree, lang));
-    let is_chosen = condition(!value.is_empty(), "a value is chosen", "有一个值被选定", &value);
-    let (knowers, news, leaders) = (knowers(world), news(world), leaders(world));
-    match task {
-        "overruled" => vec![
-            condition(
-                accepted.len() >= 2,
-                "2 different values were accepted",
-                "有 2 个不同的值被接受过",
-                &accepted.len().to_string(),
-            ),
-            is_chosen,
-        ],
-        "unknown" => vec![
-            is_chosen,
-            condition(knowers.is_empty(), "no machines know it", "没有机器知道它", &knowers.len().to_string()),
-            condition(
-                news == 0,
-                "no votes or announcements are on their way",
-                "没有投票或选定通知在途",
-                &news.to_string(),
-            ),
-        ],
-        "duel" => vec![
-            condition(
-                outbid >= DUEL_BALLOTS,
-                "8 ballots are abandoned for higher ones",
-                "8 个提案因更高的编号而放弃",
-                &outbid.to_string(),
-            ),
-            condition(value.is_empty(), "nothing is chosen", "尚未选定任何值", &value),
-        ],
-        "two-leaders" => {
-            let (first, others) = leaders.split_at(leaders.len().min(1));
-            vec![
-                condition(!first.is_empty(), "one machine leads", "有一台机器是领导者", &who(first)),
-                condition(!others.is_empty(), "another leads at the same time", "另一台同时也是领导者", &who(others)),
-            ]
-        }
-        "gap" => {
-            let filler = seen.noted(|note| matches!(note, Note::Proposed { decree: Decree::NoOp, .. }));
-            vec![
-                condition(filler.is_some(), "a new leader proposes a no-op for a gap", "新领导者为空缺提出空操作", ""),
-                condition(
-                    seen.noted(learns_no_op).is_some(),
-                    "a machine learns that it is chosen",
-                    "有机器得知它已被选定",
-                    "",
-                ),
-            ]
-        }
-        _ => Vec::new(),
-    }
+    with_now(lang.pick(en, zh), &value, lang)
+}
+
+fn with_names(en: &str, zh: &str, ids: &mut dyn Iterator<Item = NodeId>, world: &World<Paxos>, lang: Lang) -> String {
+    with_now(lang.pick(en, zh), &names(world.protocol(), &Vec::from_iter(ids), lang), lang)
+}
+
+fn leaders(world: &World<Paxos>) -> impl Iterator<Item = NodeId> {
+    world.protocol().machine_ids().filter(move |id| leads(world, *id))
+}
+
+/// How many machines know a chosen value, on their disks if they are down.
+fn knowers(world: &World<Paxos>) -> usize {
+    let knows = |id: &NodeId| world.slot(*id).is_some_and(|slot| !slot.disk.ledger.is_empty());
+    world.protocol().machine_ids().filter(knows).count()
+}
+
+/// How many messages in flight could reveal a choice.
+fn news(world: &World<Paxos>) -> usize {
+    let tells = |message: &Message| matches!(message, Message::Accepted { .. } | Message::Chosen { .. });
+    world.in_flight().values().filter(|flight| tells(&flight.payload)).count()
+}
+
+fn proposer(world: &World<Paxos>, id: NodeId) -> Option<&Proposer> {
+    Some(&world.node(id)?.machine()?.proposer)
+}
+
+/// The proposer with the highest ballot proposes the value that another was asked to propose.
+fn highest_ballot_gives_way(world: &World<Paxos>, step: Step) -> bool {
+    noted(step, |id, note| {
+        let own = proposer(world, id).and_then(|proposer| proposer.value);
+        matches!(note, Note::Proposed { reported: true, .. }) && own == Some(2)
+    })
+}
+
+/// A proposer that had a quorum of promises has to abandon its ballot.
+fn quorum_was_not_enough(world: &World<Paxos>, step: Step) -> bool {
+    let quorum = usize::from(world.protocol().quorums.phase_1);
+    noted(step, |id, note| {
+        let fails = |proposer: &Proposer| proposer.phase != Phase::Two && proposer.promises.len() >= quorum;
+        matches!(note, Note::Preempted { .. }) && proposer(world, id).is_some_and(fails)
+    })
+}
+
+/// A proposer proposes a reported value, although most of the acceptors that promised report another.
+fn most_reports_lose(world: &World<Paxos>, step: Step) -> bool {
+    noted(step, |id, note| {
+        let Note::Proposed { instance, decree, reported: true, .. } = note else {
+            return false;
+        };
+        let promises = proposer(world, id).map_or(&[][..], |proposer| &proposer.promises);
+        let votes = promises.iter().filter_map(|acceptor| {
+            let slot = world.slot(*acceptor)?;
+            slot.disk.votes.get(instance).copied()
+        });
+        let (same, others): (Vec<_>, Vec<_>) = votes.partition(|vote| vote.decree == *decree);
+        same.len() < others.len()
+    })
 }
