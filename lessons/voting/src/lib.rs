@@ -10,7 +10,6 @@ mod outlook;
 mod properties;
 pub mod protocol;
 mod quorum;
-mod refute;
 mod setup;
 mod story;
 mod tasks;

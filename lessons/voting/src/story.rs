@@ -11,31 +11,22 @@ use crate::protocol::byzantine::{Command, Order};
 use crate::protocol::majority::Input as Number;
 use crate::protocol::quorum::Request as Update;
 use crate::protocol::{Request, Voting};
-use crate::{VotingLesson, World, experiments, outlook, refute, tasks};
+use crate::{VotingLesson, World, experiments, outlook, tasks};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::each_asks;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Teaching};
 
 type Script = kit::session::story::Script<Voting>;
 type Card = kit::session::story::Card<Voting>;
 
 impl Teaching for VotingLesson {
-    kit::scripts![majority, quorums, generals, three_generals];
+    kit::teaching!([majority, quorums, generals, three_generals], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Voting>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Voting>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Voting>> {
-        refute::refutations()
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         match world.protocol() {

@@ -1,147 +1,44 @@
-//! The tasks: goals that a run can reach, a script that does, and a tempting one that does not.
+//! The tasks, and the runs that refute common mistakes.
 
-use super::VotingLesson as This;
-use super::byzantine::decided;
-use super::majority::view::{computed, is_right};
-use super::majority::{a_voter_lies, used};
-use super::quorum::{replied, representatives, somebody_is_down};
-use super::story::decisions;
-use super::{Mode, Record, Worded, World};
+use crate::byzantine::{decided, shown};
+use crate::majority::view::{computed, is_right};
+use crate::majority::{a_voter_lies, used};
 use crate::protocol::Voting;
+use crate::protocol::byzantine::Byzantine;
 use crate::protocol::majority::{Majority, Output};
-use crate::protocol::quorum::{Quorum, Reply};
-use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Lie, NodeFault, NodeId, What};
-use kit::session::{Seen, Task, TaskCondition};
-use kit::{add_once, is_awake, remember, seen, task};
-use std::slice::from_ref;
-
-/// True when the client uses a wrong value.
-fn uses_wrong(records: &[Record]) -> bool {
-    matches!(used(records), Some((Output::Value(_), false)))
-}
-
-/// True for a module whose last answer was right.
-pub fn computed_rightly(world: &World, id: NodeId) -> bool {
-    let last = computed(world, id);
-    last.is_some_and(|last| last.answer.is_some_and(|value| is_right(last.input, value)))
-}
-
-fn all_computed_rightly(world: &World) -> bool {
-    let mut modules = Majority::of(world).into_iter().flat_map(Majority::module_ids);
-    modules.all(|id| computed_rightly(world, id))
-}
-
-fn too_few(records: &[Record]) -> bool {
-    Quorum::replies(records).any(|reply| *reply == Reply::TooFew)
-}
-
-fn is_uncut(world: &World) -> bool {
-    world.network().cuts().next().is_none()
-}
-
-fn all_run(world: &World) -> bool {
-    !somebody_is_down(world) && representatives(world, false).all(|id| is_awake(world, id))
-}
-
-/// A request gets too few votes, although every representative runs and no link is cut.
-fn blocked(world: &World, records: &[Record]) -> bool {
-    too_few(records) && all_run(world) && is_uncut(world)
-}
-
-/// Loyal lieutenants decide differently.
-fn divided(world: &World, _: &[Record]) -> bool {
-    decided(world).is_some_and(|orders| orders.windows(2).any(|pair| pair[0] != pair[1]))
-}
-
-fn add_traitor(traitors: &mut Vec<NodeId>, record: &Record) {
-    if let What::Input { input, node } = &record.what
-        && let Some(id) = node
-        && matches!(**input, Input::Node(_, NodeFault::Lie(lie)) if lie != Lie(0))
-    {
-        add_once(traitors, *id);
-    }
-}
-
-/// Remembers the generals that were made to lie.
-fn betrayed(traitors: &mut Vec<NodeId>, world: &World, records: &[Record]) -> Option<Text> {
-    records.iter().for_each(|it| add_traitor(traitors, it));
-    (traitors.len() >= 2 && divided(world, records))
-        .then(|| Text::new("the loyal lieutenants do not agree", "忠诚的副官意见不一"))
-}
-
-/// What the goals ask, and how things stand. The latest result counts, since a goal is judged when one comes.
-pub fn conditions(task: &str, seen: &Seen<'_, Voting>, lang: Lang) -> Vec<TaskCondition> {
-    let world = seen.world;
-    let asks = |is_met, en: &str, zh: &str, stands: Option<String>| {
-        let asked = lang.pick(en, zh);
-        TaskCondition::new(
-            is_met,
-            stands.map_or(asked.to_owned(), |stands| say!(lang, "{asked} ({stands})", "{asked}（{stands}）")),
-        )
-    };
-    let latest = |is: fn(&[Record]) -> bool| {
-        seen.records.iter().rev().map(|it| from_ref(*it)).find(|it| is(it)).unwrap_or_default()
-    };
-    let last = |result: Option<String>| result.map(|result| say!(lang, "last result: {result}", "上次结果：{result}"));
-    let so_far = |count: usize| Some(say!(lang, "now {count}", "现有 {count} 个"));
-    let first = match task {
-        "outvote-the-truth" => asks(!a_voter_lies(world), "no voter lies", "没有表决器说谎", None),
-        "single-point" => {
-            let right = world.ids().filter(|id| computed_rightly(world, *id)).count();
-            asks(all_computed_rightly(world), "all nine modules answer rightly", "九个模块都答对", so_far(right))
-        }
-        "blocked" => {
-            let reply = latest(|it| replied(it).is_some());
-            return vec![
-                asks(
-                    all_run(world),
-                    "all five copies run",
-                    "五个副本都在运行",
-                    so_far(representatives(world, false).filter(|id| is_awake(world, *id)).count()),
-                ),
-                asks(is_uncut(world), "no link is cut", "没有断链", None),
-                asks(
-                    too_few(reply),
-                    "a request gets too few votes",
-                    "一个请求得不到足够的票",
-                    last(replied(reply).map(|it| Quorum::reply(&it, lang))),
-                ),
-            ];
-        }
-        "two-traitors" => {
-            let stands = decided(world).filter(|orders| !orders.is_empty()).map(|_| decisions(world, lang));
-            let mut traitors = Vec::new();
-            seen.records.iter().for_each(|it| add_traitor(&mut traitors, it));
-            return vec![
-                asks(traitors.len() >= 2, "two generals lie", "两位将军说谎", so_far(traitors.len())),
-                asks(stands.is_some(), "every loyal lieutenant decides", "每个忠诚的副官都作出决定", None),
-                asks(divided(world, &[]), "they disagree", "他们意见不一", stands),
-            ];
-        }
-        _ => return Vec::new(),
-    };
-    let result = latest(|it| used(it).is_some());
-    let stands = last(used(result).map(|(output, _)| Majority::reply(&output, lang)));
-    vec![first, asks(uses_wrong(result), "the client uses a wrong value", "客户端采用错误的值", stands)]
-}
+use crate::protocol::quorum::{Quorum, Reply, Version};
+use crate::quorum::{replied, representatives};
+use crate::story::decisions;
+use crate::{Mode, Record, VotingLesson as This, Worded, World, lies};
+use engine::i18n::{Lang, say};
+use engine::sim::{Input, Lie, NodeFault, NodeId, Slot, What};
+use kit::session::{Refutation, Task};
+use kit::{Memory, add_once, is_awake, mistake, task, when};
 
 /// The tasks; their words are in the prose under `task.<id>`.
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Voting>> {
     vec![
-        task!("outvote-the-truth", ["mode" = "majority", "variant" = "none", "modules" = 5], seen::<Voting>(
-            Text::new("an honest voter outputs a wrong value", "诚实的表决器输出了错误的值"),
-            |world, records| !a_voter_lies(world) && uses_wrong(records))),
-        task!("single-point", ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1], seen::<Voting>(
-            Text::new("every module is right, yet the output is wrong", "所有模块都正确，输出却是错的"),
-            |world, records| all_computed_rightly(world) && uses_wrong(records))),
-        task!("blocked", ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2], seen::<Voting>(
-            Text::new("no representative is down and no link is cut, yet too few votes are free", "没有副本宕机，也没有断链，可用的票仍然不够"),
-            blocked)),
+        task!("outvote-the-truth", ["mode" = "majority", "variant" = "none", "modules" = 5], |world, step, it: Progress| {
+            !a_voter_lies(world) => ("no voter lies", "没有表决器说谎");
+            uses_wrong(step) => (|lang| it.wrong_value_words(lang));
+        }),
+        task!("single-point", ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1], |world, step, it: Progress| {
+            right_modules(world) == 9 => ("all nine modules answer rightly (now {})", "九个模块都答对（现有 {} 个）", right_modules(world));
+            uses_wrong(step) => (|lang| it.wrong_value_words(lang));
+        }),
+        task!("blocked", ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2], |world, step, it: Progress| {
+            running_copies(world) == 5 => ("all five copies run (now {})", "五个副本都在运行（现有 {} 个）", running_copies(world));
+            world.network().cuts().next().is_none() => ("no link is cut", "没有断链");
+            Quorum::replies(step).any(|reply| *reply == Reply::TooFew) => (|lang| it.too_few_words(lang));
+        }),
         task!("lost-update", ["mode" = "quorum", "variant" = "half-passes", "nodes" = 5, "clients" = 2], breaks "no-lost-update"),
         task!("stale-read", ["mode" = "quorum", "variant" = "none", "nodes" = 5, "r" = 2, "w" = 3], breaks "fresh-read"),
-        task!("two-traitors", ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1], remember(betrayed)),
+        task!("two-traitors", ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1], |world, _, it: Progress| {
+            it.traitors.len() >= 2 => ("two generals lie (now {})", "两位将军说谎（现有 {} 个）", it.traitors.len());
+            milestone have_decided(world) => ("every loyal lieutenant decides", "每个忠诚的副官都作出决定");
+            agree(world) == Some(false) => (|lang| disagreement_words(world, lang));
+        }),
         task!("three-generals", ["mode" = "byzantine", "variant" = "three-m", "m" = 1], breaks "ic2"),
         task!("one-round", ["mode" = "byzantine", "variant" = "one-round-short", "generals" = 7, "m" = 2], breaks "ic1"),
         task!("break-first", ["mode" = "majority", "variant" = "first-answer", "modules" = 3], breaks "right-output"),
@@ -150,11 +47,139 @@ pub fn tasks() -> Vec<Task<Voting>> {
         task!("break-input", ["mode" = "majority", "variant" = "input-unchecked", "modules" = 3], breaks "right-output"),
         task!("break-read", ["mode" = "quorum", "variant" = "reads-one", "nodes" = 5], breaks "fresh-read"),
         task!("break-doubt", ["mode" = "quorum", "variant" = "doubt-abandons", "nodes" = 5], breaks "one-update-a-version"),
-        task!("build-update", ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3], seen::<Voting>(
-            Text::new("an update passes", "一次更新获得通过"),
-            |_, records| Quorum::replies(records).any(|reply| matches!(reply, Reply::Passed(..))))),
-        task!("build-order", ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1], seen::<Voting>(
-            Text::new("all loyal lieutenants obey the same order", "所有忠诚的副官都服从同一命令"),
-            |world, _| decided(world).is_some_and(|orders| orders.windows(2).all(|pair| pair[0] == pair[1])))),
+        task!("build-update", ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3], |_, step| {
+            Quorum::replies(step).any(|reply| matches!(reply, Reply::Passed(..))) => ("an update passes", "一次更新获得通过");
+        }),
+        task!("build-order", ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1], |world, _| {
+            agree(world) == Some(true) => ("all loyal lieutenants obey the same order", "所有忠诚的副官都服从同一命令");
+        }),
     ]
+}
+
+/// The refutations, in the order of the prose.
+#[rustfmt::skip]
+pub fn refutations() -> Vec<Refutation<Voting>> {
+    vec![
+        mistake!("more-is-better", "more-is-better", ["mode" = "majority", "modules" = 9, "module_fault_pct" = 60], when(alone_is_better)),
+        mistake!("majority-of-copies", "majority-of-copies", ["mode" = "quorum"], when(minority_is_current)),
+        mistake!("always-half", "always-half", ["mode" = "quorum", "nodes" = 3, "first_votes" = 2, "r" = 2, "w" = 3], when(one_suffices)),
+        mistake!("loyal-majority", "loyal-majority", ["mode" = "byzantine", "generals" = 3, "m" = 1], breaks "ic2"),
+        mistake!("agreement-is-obedience", "agreement-is-obedience", ["mode" = "byzantine"], when(agreed_on_another)),
+    ]
+}
+
+/// What the tasks need to know of a run.
+#[derive(Clone, Hash, Default)]
+struct Progress {
+    last_output: Option<Output>,
+    last_reply: Option<Reply>,
+    /// The nodes that were ever made to lie.
+    traitors: Vec<NodeId>,
+}
+
+impl Memory<Voting> for Progress {
+    fn observe(&mut self, _: &World, step: &[Record]) {
+        self.last_output = used(step).map(|(output, _)| output).or(self.last_output);
+        self.last_reply = replied(step).or(self.last_reply);
+        for record in step {
+            if let What::Input { input, node: Some(id) } = &record.what
+                && matches!(**input, Input::Node(_, NodeFault::Lie(Lie(1..))))
+            {
+                add_once(&mut self.traitors, *id);
+            }
+        }
+    }
+}
+
+impl Progress {
+    fn wrong_value_words(&self, lang: Lang) -> String {
+        let asked = lang.pick("meanwhile, the client uses a wrong value", "在此期间，客户端采用错误的值");
+        with_result(asked, self.last_output.map(|it| Majority::reply(&it, lang)), lang)
+    }
+
+    fn too_few_words(&self, lang: Lang) -> String {
+        let asked = lang.pick("meanwhile, a request gets too few votes", "在此期间，一个请求得不到足够的票");
+        with_result(asked, self.last_reply.map(|it| Quorum::reply(&it, lang)), lang)
+    }
+}
+
+fn with_result(asked: &str, result: Option<String>, lang: Lang) -> String {
+    match result {
+        Some(result) => say!(lang, "{asked} (last result: {result})", "{asked}（上次结果：{result}）"),
+        None => asked.to_owned(),
+    }
+}
+
+fn disagreement_words(world: &World, lang: Lang) -> String {
+    match have_decided(world) {
+        true => say!(lang, "they disagree ({})", "他们意见不一（{}）", decisions(world, lang)),
+        false => say!(lang, "they disagree", "他们意见不一"),
+    }
+}
+
+/// True when the client uses a wrong value.
+fn uses_wrong(step: &[Record]) -> bool {
+    matches!(used(step), Some((Output::Value(_), false)))
+}
+
+/// True for a module whose last answer was right.
+fn computed_rightly(world: &World, id: NodeId) -> bool {
+    let last = computed(world, id);
+    last.is_some_and(|last| last.answer.is_some_and(|value| is_right(last.input, value)))
+}
+
+fn right_modules(world: &World) -> usize {
+    Majority::of(world).map_or(0, |it| it.module_ids().filter(|id| computed_rightly(world, *id)).count())
+}
+
+fn running_copies(world: &World) -> usize {
+    representatives(world, false).filter(|id| is_awake(world, *id)).count()
+}
+
+fn have_decided(world: &World) -> bool {
+    decided(world).is_some_and(|orders| !orders.is_empty())
+}
+
+/// Whether the loyal lieutenants obey the same order; `None` until all have decided.
+fn agree(world: &World) -> Option<bool> {
+    decided(world).map(|orders| orders.windows(2).all(|pair| pair[0] == pair[1]))
+}
+
+/// The majority is wrong where the first module alone would have been right.
+fn alone_is_better(world: &World, step: &[Record]) -> bool {
+    computed_rightly(world, NodeId(0)) && matches!(used(step), Some((_, false)))
+}
+
+fn version_read(step: &[Record]) -> Option<Version> {
+    Quorum::replies(step).find_map(|reply| match reply {
+        Reply::Value(version, _) => Some(*version),
+        _ => None,
+    })
+}
+
+/// A read returns a version held by fewer than half of the reachable copies.
+fn minority_is_current(world: &World, step: &[Record]) -> bool {
+    let read = version_read(step);
+    let up = || representatives(world, false).filter_map(|id| world.slot(id));
+    let holds = |slot: &&Slot<Voting>| Some(slot.disk.quorum.version) == read;
+    let holders = up().filter(holds).count();
+    holders > 0 && holders * 2 < up().count()
+}
+
+/// A read is answered by one representative, while all others are down.
+fn one_suffices(world: &World, step: &[Record]) -> bool {
+    let read = version_read(step).is_some_and(|version| version > 0);
+    read && representatives(world, false).count() == 1
+}
+
+/// All loyal lieutenants obey one order, and it is not the one that the commander was given.
+fn agreed_on_another(world: &World, _: &[Record]) -> bool {
+    let given = || {
+        let (commander, _) = shown(world).filter(|(commander, _)| lies(world, *commander))?;
+        Byzantine::node(world, commander)?.commanded
+    };
+    match (given(), decided(world)) {
+        (Some((_, given)), Some(orders)) => !orders.is_empty() && orders.iter().all(|order| *order != given),
+        _ => false,
+    }
 }
