@@ -39,7 +39,8 @@ fn messages(_: &Params, series: usize, replicas: f64, seed: u64) -> Option<f64> 
         timeout: Micros::from_s(1),
         variants: Variant::None.into(),
     };
-    let (mut world, mut records) = (World::new(protocol, kit::world(seed, Micros::from_ms(50))), Vec::new());
+    let mut world = World::new(protocol, kit::world(seed, Micros::from_ms(50)));
+    let mut records = Vec::new();
     world.run_until(Micros::ZERO, &mut ());
     world.apply(&ask(CLIENT, &Request::Send), Micros::ZERO, &mut ());
     while world.step(&mut records) {}

@@ -5,24 +5,21 @@ use crate::protocol::lies;
 use crate::protocol::{CLIENT, Message, Pbft, Request, Value, required};
 use crate::replicas::{Step, client, executed, lies, replica};
 use crate::setup::BROKEN;
-use engine::checks::{Kind, Monitor, Watch};
+use engine::checks::{Kind, Watch};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{answers, ask, data_loss, given, remember, settles};
-
-/// The id, the kind, the name and the claim of a property.
-type Row = (&'static str, Kind, Text, Text);
+use kit::{PropertyRow, answers, ask, data_loss, given, property, remember, settles};
 
 #[rustfmt::skip]
-const AGREEMENT: Row = ("agreement", Kind::Always, Text::new("Honest replicas agree", "诚实的副本保持一致"), Text::new(
+const AGREEMENT: PropertyRow = ("agreement", Kind::Always, Text::new("Honest replicas agree", "诚实的副本保持一致"), Text::new(
     "Honest replicas execute the same request, and the client accepts only what one of them has executed.",
     "诚实的副本执行同一个请求，客户端只接受其中某个副本执行过的请求。"));
 #[rustfmt::skip]
-const ANSWERED: Row = ("answered", Kind::Eventually, Text::new("The client gets a result", "客户端终会得到结果"), Text::new(
+const ANSWERED: PropertyRow = ("answered", Kind::Eventually, Text::new("The client gets a result", "客户端终会得到结果"), Text::new(
     "After the last fault, the client has a result, once it has asked. A client that restarts must ask again.",
     "最后一次故障之后，客户端只要发出了请求，就会得到结果。重启过的客户端需要重新请求。"));
 
@@ -43,8 +40,8 @@ impl Claims for This {
         });
         let has_result = |world: &World<Pbft>| client(world).is_some_and(|it| it.result.is_some());
         vec![
-            watch(AGREEMENT, agreement).unless(remember(too_many)).regardless(remember(disagreement)),
-            watch(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
+            property(AGREEMENT, agreement).unless(remember(too_many)).regardless(remember(disagreement)),
+            property(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
                 .unless(remember(too_many)),
         ]
     }
@@ -53,10 +50,10 @@ impl Claims for This {
     /// a replica that nobody hears for some timeouts, and links that lose the first votes.
     fn further_faults(params: &Params, _: &Setting, random: &mut Random) -> Vec<Planned> {
         let pbft = Self::protocol(params);
-        let at_once = |input, timeouts: Option<u64>| Planned {
+        let at_once = |input, half_timeouts: Option<u64>| Planned {
             at: Micros::ZERO,
             input,
-            undo_after: timeouts.map(|halves| Micros(pbft.timeout.0 * halves / 2)),
+            undo_after: half_timeouts.map(|halves| Micros(pbft.timeout.0 * halves / 2)),
         };
         let any = |random: &mut Random| NodeId(1 + random.below(pbft.replicas.into()) as u16);
         let mut acts = Vec::new();
@@ -69,16 +66,13 @@ impl Claims for This {
             acts.extend(
                 pbft.replica_ids().filter(|id| *id != unheard).map(|id| at_once(Input::Cut(unheard, id), Some(12))),
             );
-            let (from, to) = (any(random), any(random));
+            let from = any(random);
+            let to = any(random);
             acts.extend((from != to && from != unheard).then(|| at_once(Input::Cut(from, to), Some(1))));
         }
         acts.push(at_once(ask(CLIENT, &Request::Send), None));
         acts
     }
-}
-
-fn watch((id, kind, name, claim): Row, monitor: impl Monitor<Pbft>) -> Watch<Pbft> {
-    Watch::new(id, kind, name, claim, monitor)
 }
 
 /// The replica that lies in this record. Two lies show only in a view change, and until then their replica is honest. The
@@ -140,7 +134,9 @@ fn too_many(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text>
     for id in world.protocol().replica_ids().filter(|id| lies(world, *id) || loser == Some(*id)) {
         *suspects |= 1 << id.0;
     }
-    let (count, all, f) = (suspects.count_ones(), world.protocol().replicas, world.protocol().f());
+    let count = suspects.count_ones();
+    let all = world.protocol().replicas;
+    let f = world.protocol().f();
     (count > f).then(|| {
         text!(
             "{count} of {all} replicas were set to lie or lost data, and the limit is {f}.",

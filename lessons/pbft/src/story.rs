@@ -11,19 +11,21 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Lie, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, is_awake, reach, told};
 
 type Script = kit::session::story::Script<Pbft>;
 type Card = kit::session::story::Card<Pbft>;
 
 impl Teaching for This {
-    kit::scripts![two_proposals, why_commit, why_four];
+    kit::teaching!([two_proposals, why_commit, why_four], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<Pbft>, lang: Lang) -> Option<Outlook> {
-        let (pbft, honest) = (world.protocol(), honest(world));
-        let (liars, quorum) = (u32::from(pbft.replicas) - honest.len() as u32, pbft.quorum());
+        let pbft = world.protocol();
+        let honest = honest(world);
+        let liars = u32::from(pbft.replicas) - honest.len() as u32;
+        let quorum = pbft.quorum();
         let reached =
             honest.iter().filter(|id| is_awake(world, **id)).map(|id| reach(world, *id, honest.iter().copied()));
         let sentence = match reached.max().unwrap_or(0) as u32 {
@@ -45,15 +47,6 @@ impl Teaching for This {
             ),
         };
         Some(Outlook::new(None, sentence))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Pbft>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Pbft>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Pbft>> {
-        tasks::refutations()
     }
     fn requests(world: &World<Pbft>) -> Vec<(NodeId, Request)> {
         Vec::from_iter(client(world).is_none_or(|it| !it.has_asked).then_some((CLIENT, Request::Send)))

@@ -50,7 +50,8 @@ impl Picture for PbftLesson {
         a.min(b) != CLIENT || a.max(b) == NodeId(1)
     }
     fn side(world: &World<Pbft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-        let (count, all) = (nodes.iter().filter(|id| **id != CLIENT).count() as u32, world.protocol().replicas);
+        let count = nodes.iter().filter(|id| **id != CLIENT).count() as u32;
+        let all = world.protocol().replicas;
         (count > 0).then(|| match count >= world.protocol().quorum() {
             true => say!(lang, "{count} of {all}: a quorum", "{count}/{all}：达到法定人数"),
             false => say!(lang, "{count} of {all}: no quorum", "{count}/{all}：不足法定人数"),
@@ -85,7 +86,8 @@ fn client_facts(client: &Client, lang: Lang, facts: &mut NodeFacts) {
 }
 
 fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-    let (pbft, replica) = (world.protocol(), replica(world, id));
+    let pbft = world.protocol();
+    let replica = replica(world, id);
     let is_primary = pbft.primary(replica.view) == id && !replica.is_changing();
     let (label, value) = match (replica.executed, replica.accepted, replica.prepared) {
         (Some(it), ..) => (lang.pick("executed", "已执行"), Some(it.value)),

@@ -103,7 +103,8 @@ impl Wording for PbftLesson {
         "send".to_owned()
     }
     fn lies(world: &World<Pbft>, node: NodeId) -> Vec<LieChoice> {
-        let (now, can_lie) = (world.slot(node).map(|slot| slot.lie), world.protocol().liars & (1 << node.0) != 0);
+        let now = world.slot(node).map(|slot| slot.lie);
+        let can_lie = world.protocol().liars & (1 << node.0) != 0;
         let mut all: Vec<_> = LIES.into_iter().filter(|it| can_lie && Some(it.0) != now).collect();
         // A liar is first offered honesty, which the tool Lie then chooses.
         all.sort_by_key(|it| it.0 != Lie(0));

@@ -97,7 +97,8 @@ impl Pbft {
     /// Executes a request that has a quorum of commits, and tells the client (section 4.2).
     pub(super) fn execute(&self, replica: &mut Replica, proof: Proof, cx: &mut Cx<Self>) {
         if replica.executed.is_none() {
-            (replica.executed, replica.is_waiting) = (Some(proof), false);
+            replica.executed = Some(proof);
+            replica.is_waiting = false;
             cx.disarm(Timer::Timeout);
             cx.note(Note::Executed(proof.view, proof.value));
             self.send(CLIENT, Message::Reply { value: proof.value }, cx);

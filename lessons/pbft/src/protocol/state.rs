@@ -7,9 +7,9 @@ use serde::Serialize;
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Value {
-    /// The one.
+    /// The request that a primary proposes in an even view, if it is free to choose.
     A,
-    /// The other.
+    /// The request that it proposes in an odd view.
     B,
 }
 
@@ -53,7 +53,8 @@ pub struct Votes {
 
 impl Votes {
     pub(super) fn add(&mut self, from: NodeId, value: Value, counts_repeats: bool) {
-        let (voters, repeats) = (&mut self.voters[value as usize], &mut self.repeats[value as usize]);
+        let voters = &mut self.voters[value as usize];
+        let repeats = &mut self.repeats[value as usize];
         *repeats = repeats.saturating_add(u8::from(counts_repeats && *voters & (1 << from.0) != 0));
         *voters |= 1 << from.0;
     }

@@ -38,7 +38,8 @@ fn essence(mut message: Message) -> Message {
     if let Message::NewView { changes, .. } = &mut message {
         let highest = changes.iter().filter_map(|it| it.proof).max();
         for (change, id) in changes.iter_mut().zip(1..) {
-            (change.from, change.proof) = (NodeId(id), highest);
+            change.from = NodeId(id);
+            change.proof = highest;
         }
     }
     message
@@ -61,14 +62,16 @@ fn lists(changes: &[Change], length_max: usize) -> Vec<Vec<Change>> {
 
 /// The messages that a replica sends when it does this.
 fn sends(id: NodeId, replica: &mut Replica, act: impl Fn(&mut Replica, &mut Cx<Pbft>)) -> Vec<(NodeId, Message)> {
-    let (mut random, mut effects) = (Random::stream(0, 0), Effects::new());
+    let mut random = Random::stream(0, 0);
+    let mut effects = Effects::new();
     act(replica, &mut Cx::new(id, 0, Lie(0), &mut random, &mut effects));
     effects.sends
 }
 
 impl Search {
     fn new(replicas: u16, variant: Variant, liars: &[u16], views: u32) -> Self {
-        let (timeout, variants) = (Micros::from_s(1), variant.into());
+        let timeout = Micros::from_s(1);
+        let variants = variant.into();
         let pbft = Pbft { replicas, waits_for_all: false, votes: true, liars: 0, timeout, variants };
         Self { pbft, liars: liars.iter().copied().map(NodeId).collect(), views, false_new_views: RefCell::default() }
     }
@@ -123,8 +126,8 @@ impl Search {
                 for (changes, value) in
                     lists(&changes, self.pbft.replicas.into()).iter().flat_map(|it| VALUES.map(|value| (it, value)))
                 {
-                    let (message, mut after) =
-                        (Message::NewView { view, value, changes: changes.clone() }, replica.clone());
+                    let message = Message::NewView { view, value, changes: changes.clone() };
+                    let mut after = replica.clone();
                     let sent = sends(id, &mut after, |it, cx| {
                         self.pbft.on_message(&mut Node::Replica, it, liar, &message, cx)
                     });
@@ -174,7 +177,8 @@ impl Search {
         let mut next = state.clone();
         next.sent.extend(new);
         // Its own votes are among the sent ones, and come back to it with the others.
-        (replica.prepares, replica.commits) = (Votes::default(), Votes::default());
+        replica.prepares = Votes::default();
+        replica.commits = Votes::default();
         replica.changes.retain(|it| it.from == id);
         // A replica that has executed only ever repeats that.
         let executed = replica.executed.map(|it| Proof { view: 0, ..it });
@@ -186,7 +190,8 @@ impl Search {
     fn states(&self) -> Option<usize> {
         let honest = self.pbft.replica_ids().filter(|id| !self.liars.contains(id));
         let first = State { honest: honest.map(|id| (id, Replica::default())).collect(), sent: BTreeSet::new() };
-        let (mut known, mut queue) = (BTreeSet::new(), VecDeque::from([first]));
+        let mut known = BTreeSet::new();
+        let mut queue = VecDeque::from([first]);
         while let Some(state) = queue.pop_front() {
             let executed = BTreeSet::from_iter(state.honest.iter().filter_map(|it| Some(it.1.executed?.value)));
             (executed.len() < 2 && state.honest.iter().all(|it| it.1.view < self.views)).then_some(())?;
@@ -247,7 +252,8 @@ fn the_search_finds_the_other_variants() {
 /// Whether R1, fresh from its start, accepts B from a new view for view 1 that lists these replicas' changes.
 fn accepts_new_view(from: u16, changes: &[(u16, u32)]) -> bool {
     let changes = changes.iter().map(|&(id, view)| Change { from: NodeId(id), view, proof: None }).collect();
-    let (message, mut replica) = (Message::NewView { view: 1, value: Value::B, changes }, Replica::default());
+    let message = Message::NewView { view: 1, value: Value::B, changes };
+    let mut replica = Replica::default();
     let pbft = Search::new(4, Variant::None, &[], 2).pbft;
     sends(NodeId(1), &mut replica, |it, cx| pbft.on_message(&mut Node::Replica, it, NodeId(from), &message, cx));
     replica != Replica::default()
@@ -272,7 +278,8 @@ fn a_new_view_needs_its_primary_and_a_quorum_of_different_replicas_for_that_view
 
 #[test]
 fn the_client_has_no_vote() {
-    let (pbft, value) = (Search::new(4, Variant::None, &[], 1).pbft, Value::A);
+    let pbft = Search::new(4, Variant::None, &[], 1).pbft;
+    let value = Value::A;
     for vote in [
         Message::Prepare { view: 0, value },
         Message::Commit { view: 0, value },

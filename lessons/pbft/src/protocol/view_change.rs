@@ -113,8 +113,11 @@ impl Pbft {
 }
 
 fn enter(replica: &mut Replica, view: u32) {
-    (replica.view, replica.is_waiting, replica.accepted) = (view, true, None);
-    (replica.prepares, replica.commits) = (Votes::default(), Votes::default());
+    replica.view = view;
+    replica.is_waiting = true;
+    replica.accepted = None;
+    replica.prepares = Votes::default();
+    replica.commits = Votes::default();
 }
 
 fn remember(replica: &mut Replica, change: Change) {
@@ -135,8 +138,8 @@ mod tests {
     fn the_proof_of_the_highest_view_decides() {
         let change = |proof| Change { from: NodeId(1), view: 2, proof };
         for value in [Value::A, Value::B] {
-            let (old, new) =
-                (change(Some(Proof { view: 0, value: value.other() })), change(Some(Proof { view: 1, value })));
+            let old = change(Some(Proof { view: 0, value: value.other() }));
+            let new = change(Some(Proof { view: 1, value }));
             assert_eq!([[old, new, change(None)], [change(None), new, old]].map(|it| required(&it)), [Some(value); 2]);
         }
         assert_eq!(required(&[change(None)]), None);

@@ -30,7 +30,8 @@ fn two_quorums_share_an_honest_replica_and_the_honest_ones_are_a_quorum() {
     let mut pbft = This::protocol(&Params::defaults(This::PARAMS));
     for (replicas, quorum) in (4..=10).zip([3, 4, 4, 5, 6, 6, 7]) {
         pbft.replicas = replicas;
-        let (n, f) = (u32::from(replicas), pbft.f());
+        let n = u32::from(replicas);
+        let f = pbft.f();
         assert_eq!(pbft.quorum(), quorum);
         assert!(2 * quorum - n > f && quorum <= n - f);
     }
