@@ -6,12 +6,12 @@ mod gray_failure;
 
 use crate::parts::{firing, monitor, operator, used_ppm};
 use crate::protocol::{Alert, Ask, FULL_PPM, Monitoring};
-use crate::{MonitoringLesson as This, experiments, outlook, refute, tasks, view};
+use crate::{MonitoringLesson as This, experiments, outlook, tasks, view};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
 
 type Script = kit::session::story::Script<Monitoring>;
 type Card = kit::session::story::Card<Monitoring>;
@@ -20,7 +20,7 @@ type Card = kit::session::story::Card<Monitoring>;
 const S1: NodeId = NodeId(0);
 
 impl Teaching for This {
-    kit::scripts![gray_failure, budget, disks];
+    kit::teaching!([gray_failure, budget, disks], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Monitoring>, lang: Lang) -> Option<Outlook> {
@@ -28,15 +28,6 @@ impl Teaching for This {
     }
     fn gauges(world: &World<Monitoring>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         view::chart::gauges(world.protocol(), past, lang)
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Monitoring>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Monitoring>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Monitoring>> {
-        refute::refutations()
     }
     /// Requests about disks are offered once a disk is half full.
     fn requests(world: &World<Monitoring>) -> Vec<(NodeId, Ask)> {
