@@ -5,7 +5,6 @@ mod outlook;
 mod parts;
 pub mod properties;
 pub mod protocol;
-mod refute;
 mod setup;
 mod story;
 mod tasks;

@@ -4,7 +4,8 @@ use crate::protocol::{
     Ask, COLLECTOR, Context, DATABASE, Disk, Kind, Message, Part, Service, Span, Stage, Task, Tracing, USER, User,
     adjusted, callees, is_whole, slowest, spans_of,
 };
-use engine::sim::{Micros, NodeId, World};
+use engine::sim::{Micros, NodeId, Record, World};
+use kit::Memory;
 
 /// The user, unless they are gone.
 pub fn user(world: &World<Tracing>) -> Option<&User> {
@@ -86,7 +87,7 @@ fn has(spans: &[Span], id: u64) -> bool {
 }
 
 /// The ids of the parents that these spans name and do not include.
-pub fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
+fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
     stored.iter().enumerate().filter_map(|(at, span)| {
         // A parent is usually stored within a few places of its child, so the search begins there.
         let (far, near) = stored.split_at(at.saturating_sub(8));
@@ -99,18 +100,29 @@ pub fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
 pub struct Holes {
     /// The number of spans, and the ids of the oldest and the newest.
     version: (usize, [Option<u64>; 2]),
-    missing: Vec<u64>,
+    pub missing: Vec<u64>,
 }
 
-impl Holes {
-    /// Whether the collector has a span whose parent is lost for good.
-    pub fn exist(&mut self, world: &World<Tracing>) -> bool {
+impl Memory<Tracing> for Holes {
+    fn observe(&mut self, world: &World<Tracing>, _: &[Record<Tracing>]) {
         let stored = stored(world);
         let ends = [stored.first(), stored.last()].map(|span| Some(span?.id));
         if self.version != (stored.len(), ends) {
             self.version = (stored.len(), ends);
             self.missing = missing_parents(stored).collect();
         }
+    }
+}
+
+impl Holes {
+    /// Brings them up to date, and tells whether one is permanent.
+    pub fn exist(&mut self, world: &World<Tracing>) -> bool {
+        self.observe(world, &[]);
+        self.is_any_permanent(world)
+    }
+
+    /// Whether the collector has a span whose parent is lost for good.
+    pub fn is_any_permanent(&self, world: &World<Tracing>) -> bool {
         self.missing.iter().any(|id| is_lost(world, *id))
     }
 }

@@ -7,12 +7,12 @@ mod trace;
 use crate::parts::{adjusts, disk, offset_us, stored, wishes};
 use crate::protocol::{Ask, COLLECTOR, FRONT, Note, ORDERS, Request, Span, Tracing, USER};
 use crate::view::tree::{HEADLINE, in_row};
-use crate::{TracingLesson as This, experiments, outlook, refute, tasks};
+use crate::{TracingLesson as This, experiments, outlook, tasks};
 use engine::i18n::Lang;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, notes};
 
 type Script = kit::session::story::Script<Tracing>;
@@ -22,20 +22,11 @@ type Card = kit::session::story::Card<Tracing>;
 const FAR: Latency = Latency::Fixed(Micros::from_ms(60));
 
 impl Teaching for This {
-    kit::scripts![trace, sampling, clocks];
+    kit::teaching!([trace, sampling, clocks], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Tracing>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Tracing>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Tracing>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Tracing>> {
-        refute::refutations()
     }
     /// Spans are worth moving when a clock is wrong or a call has failed.
     fn requests(world: &World<Tracing>) -> Vec<(NodeId, Request)> {
