@@ -9,12 +9,12 @@ use crate::properties::{entry_of, is_complete, written};
 use crate::protocol::{Clocks, Event, Message, Order, Request, Stamp, Standing};
 use crate::view::{clocks, collected, place_in_table};
 use crate::words::vector;
-use crate::{ClocksLesson as This, experiments, outlook, refute, tasks};
+use crate::{ClocksLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Lesson, Outlook, Params, Prediction, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
 use kit::{ask, question, sent};
 
 type Script = kit::session::story::Script<Clocks>;
@@ -31,20 +31,11 @@ const BEHIND_US: i64 = 1_000_000;
 const LINES_MAX: usize = 7;
 
 impl Teaching for This {
-    kit::scripts![causes, lamport_and_vector, hybrid, backup];
+    kit::teaching!([causes, lamport_and_vector, hybrid, backup], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Clocks>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Clocks>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Clocks>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Clocks>> {
-        refute::refutations()
     }
     /// First the payments, so that everybody pays in turn.
     fn requests(world: &World<Clocks>) -> Vec<(NodeId, Request)> {
@@ -165,7 +156,7 @@ fn set_back(world: &World<Clocks>) -> Option<Input> {
 }
 
 /// How far the clock of a bank is ahead of the true time, in microseconds.
-fn offset_us(world: &World<Clocks>, id: NodeId) -> i64 {
+pub fn offset_us(world: &World<Clocks>, id: NodeId) -> i64 {
     let slot = world.slot(id);
     slot.map_or(0, |slot| slot.clock.offset_us(world.now()))
 }
