@@ -42,7 +42,7 @@ struct Call {
 pub struct History {
     calls: Vec<Call>,
     /// Whether it has stopped recording.
-    is_cut_short: bool,
+    pub is_cut_short: bool,
 }
 
 impl History {

@@ -14,7 +14,7 @@ use engine::protocols::register::Command;
 use engine::sim::{Input, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Prediction, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Prediction, Seen, Teaching};
 use kit::{ask, noted, question};
 
 type Script = kit::session::story::Script<Store>;
@@ -32,20 +32,11 @@ const CAUSAL: Subject = Subject::Lamp(2);
 const AGREE: Subject = Subject::Lamp(3);
 
 impl Teaching for This {
-    kit::scripts![levels, cap, sessions];
+    kit::teaching!([levels, cap, sessions], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Store>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Store>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Store>> {
-        tasks::refutations()
     }
     fn requests(world: &World<Store>) -> Vec<(NodeId, Request)> {
         let (store, mut all) = (world.protocol(), Vec::new());
