@@ -9,7 +9,6 @@ mod outlook;
 mod plates;
 mod properties;
 pub mod protocol;
-mod refute;
 mod rows;
 mod setup;
 mod story;

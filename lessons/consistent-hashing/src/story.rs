@@ -9,7 +9,7 @@ use super::census::Change;
 use super::idea::is_idea;
 use super::properties::{committed, ring_now};
 use super::view::FOLLOWED;
-use super::{Ch, HashingLesson, experiments, outlook, refute, tasks};
+use super::{Ch, HashingLesson, experiments, outlook, tasks};
 use crate::protocol::{Key, Message, Node, Note, Op, Request, View, node_label};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
@@ -17,7 +17,7 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
-use kit::session::{Lesson, Outlook, Params, Prediction, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
 use kit::{ask, noted};
 
 type Script = kit::session::story::Script<Ch>;
@@ -27,20 +27,11 @@ type Card = kit::session::story::Card<Ch>;
 pub(super) const STORY_KEY: Key = Key(0);
 
 impl Teaching for HashingLesson {
-    kit::scripts![idea, system, virtual_nodes];
+    kit::teaching!([idea, system, virtual_nodes], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Ch>, lang: Lang) -> Option<Outlook> {
         Some(Outlook::new(None, outlook::sentence(world, lang)))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Ch>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang).unwrap_or_default()
-    }
-    fn tasks() -> Vec<Task<Ch>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Ch>> {
-        refute::refutations()
     }
     fn requests(world: &World<Ch>) -> Vec<(NodeId, Request)> {
         let config = world.protocol();

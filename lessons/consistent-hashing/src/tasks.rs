@@ -1,180 +1,234 @@
-//! The tasks: goals that a run can reach, a script that does, and a tempting one that does not.
+//! The tasks, and the runs that refute common mistakes.
 
 use super::outlook::{has, stored};
-use super::properties::{ring_now, written};
+use super::properties::{committed, ring_now, written};
+use super::story::moved;
 use super::words::labels;
 use super::{Ch, HashingLesson as This};
-use crate::protocol::{Key, Note, View, node_label};
-use core::slice::from_ref;
-use engine::checks::sometimes;
-use engine::i18n::{Lang, Text, say, text};
-use engine::sim::{NodeId, Power, Record, World};
-use kit::session::{Seen, Task, TaskCondition};
-use kit::{Setting, add_once, given, is_down, joined, notes, remember, strung, task, told};
-
-/// A read that finds something while the key's owner is down and still a member.
-fn read_past_the_owner(world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
-    let ring = ring_now(world)?;
-    told(records, |id, note| {
-        let Note::Served(key, _, Some(_)) = note else {
-            return None;
-        };
-        let owner = ring.owner(*key)?;
-        (is_down(world, owner) && id != owner).then(|| {
-            text!(
-                "S{id} answers for {key} while its owner S{owner} is down",
-                "{key} 的归属节点 S{owner} 宕机，由 S{id} 应答"
-            )
-        })
-    })
-}
-
-/// The replicas of a key that are not down.
-fn replicas_left(world: &World<Ch>, ring: &View, key: Key) -> Vec<NodeId> {
-    let replicas = ring.replicas(key).iter().copied();
-    replicas.filter(|id| !is_down(world, *id)).collect()
-}
-
-/// Remembers the keys that were acknowledged.
-fn all_replicas_down(acknowledged: &mut Vec<Key>, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
-    for (key, _) in written(records) {
-        add_once(acknowledged, key);
-    }
-    let ring = ring_now(world)?;
-    let gone = |key: &&Key| replicas_left(world, ring, **key).is_empty();
-    let key = acknowledged.iter().find(gone)?;
-    Some(text!(
-        "{key} was acknowledged, but every node that has it is down",
-        "{key} 的写入已确认，而存有它的节点全部宕机"
-    ))
-}
-
-/// From how many nodes a newcomer must take keys.
-const SOURCES: usize = 3;
-
-/// Tracks which nodes took over keys, and from which.
-fn from_everybody(sources: &mut Vec<(NodeId, NodeId)>, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
-    notes(records).find_map(|(id, note)| match note {
-        Note::TookOver(from, _) => {
-            if !sources.contains(&(id, *from)) {
-                sources.push((id, *from));
-            }
-            None
-        }
-        Note::Commits(members) => {
-            let count = |id| sources.iter().filter(|(to, _)| to == id).count();
-            let spares = world.protocol().members;
-            let mut newcomers = members.nodes.iter().filter(|id| id.0 >= spares);
-            let id = newcomers.find(|id| count(*id) >= SOURCES)?;
-            Some(text!(
-                "S{id} has joined, with keys from at least {SOURCES} nodes",
-                "S{id} 已加入，它的键来自至少 {SOURCES} 个节点"
-            ))
-        }
-        _ => None,
-    })
-}
-
-/// What a task asks for, and how things stand.
-pub fn conditions(task: &str, seen: &Seen<'_, Ch>, lang: Lang) -> Option<Vec<TaskCondition>> {
-    let (world, config, ring) = (seen.world, seen.world.protocol(), ring_now(seen.world)?);
-    let steps = || seen.records.iter().map(|record| from_ref(*record));
-    let condition = |is_met, en: &'static str, zh, state: Option<String>| {
-        TaskCondition::new(
-            is_met,
-            match state {
-                Some(state) => say!(lang, "{} ({state})", "{}（{state}）", lang.pick(en, zh)),
-                None => lang.pick(en, zh).to_owned(),
-            },
-        )
-    };
-    let place = |key: &Key| {
-        let holders = config.storage_ids().filter(|id| has(world, *id, *key));
-        say!(lang, "{key} is on {}", "{key} 存于 {}", joined(holders.map(node_label), " "))
-    };
-    let places = |keys: &[Key]| keys.first().map(|_| strung(keys.iter().take(3).map(place), lang.pick("; ", "；")));
-    Some(match task {
-        "take-in" => {
-            let mut sources = Vec::new();
-            let has_joined = steps().filter_map(|step| from_everybody(&mut sources, world, step)).count() > 0;
-            let count = |id: &NodeId| sources.iter().filter(|(to, _)| to == id).count();
-            let spare = config.storage_ids().skip(config.members.into()).max_by_key(count)?;
-            let count = count(&spare);
-            let state = (count > 0).then(|| say!(lang, "S{spare}, from {count}", "S{spare} 已从 {count} 个节点接管"));
-            vec![
-                condition(
-                    count >= SOURCES,
-                    "a spare node takes keys from at least 3 nodes",
-                    "备用节点从至少 3 个节点接管键",
-                    state,
-                ),
-                condition(has_joined, "a ring with that node takes effect", "包含该节点的环生效", None),
-            ]
-        }
-        "read-on" => {
-            let keys = stored(world);
-            let crash = |key: &Key| match world.slot(ring.owner(*key)?)?.power {
-                Power::Down(since) => Some(since),
-                _ => None,
-            };
-            let key = keys.iter().find(|key| crash(key).is_some()).or(keys.first());
-            let owner = key.and_then(|key| Some(say!(lang, "S{} owns {key}", "{key} 归 S{}", ring.owner(*key)?)));
-            let since = key.and_then(crash);
-            let is_read = steps()
-                .any(|step| since.is_some_and(|it| step[0].id > it) && read_past_the_owner(world, step).is_some());
-            vec![
-                condition(key.is_some(), "a key is stored", "存有一个键", key.map(place)),
-                condition(
-                    since.is_some(),
-                    "its owner is down, but still in the ring",
-                    "它的归属节点已宕机，但仍在环中",
-                    owner,
-                ),
-                condition(
-                    is_read,
-                    "another node answers a read with its value",
-                    "另一个节点应答读取，给出它的值",
-                    None,
-                ),
-            ]
-        }
-        "out-of-reach" => {
-            let mut keys = Vec::new();
-            steps().flat_map(written).for_each(|(key, _)| add_once(&mut keys, key));
-            // The key that is nearest to the goal comes first.
-            if let Some(nearest) = (0..keys.len()).min_by_key(|at| replicas_left(world, ring, keys[*at]).len()) {
-                keys.swap(0, nearest);
-            }
-            let left = keys.first().map(|key| (key, replicas_left(world, ring, *key)));
-            let is_gone = left.as_ref().is_some_and(|(_, left)| left.is_empty());
-            let state = left
-                .filter(|_| !is_gone)
-                .map(|(key, left)| say!(lang, "{key} still has {}", "{key} 还剩 {}", labels(&left)));
-            vec![
-                condition(!keys.is_empty(), "a write is acknowledged", "写入得到确认", places(&keys)),
-                condition(is_gone, "all replicas of one such key are down", "其中一个键的副本全部宕机", state),
-            ]
-        }
-        _ => return None,
-    })
-}
+use crate::protocol::{Key, Message, Note, View, node_label};
+use engine::i18n::{Lang, say};
+use engine::sim::{Micros, NodeId, Record, What, World};
+use kit::session::{Refutation, Task};
+use kit::{Memory, Setting, add_once, given, is_down, joined, mistake, noted, notes, strung, task, when_remembered};
+use litemap::LiteMap;
 
 /// The settings that determine key placement, apart from the variant.
 const PLACED: &[Setting] = given!["nodes" = 5, "scheme" = "ring", "vnodes" = 64, "replicas" = 3];
+/// From how many nodes a newcomer must take keys.
+const SOURCES: usize = 3;
 
-/// The tasks; their words are in the prose under `task.<id>`.
+#[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Ch>> {
     vec![
-        task!("take-in", [PLACED; "variant" = "none"], remember(from_everybody)),
-        task!("read-on", [PLACED; "variant" = "none"], sometimes(read_past_the_owner)),
-        task!("out-of-reach", [PLACED; "variant" = "none"], remember(all_replicas_down)),
+        task!("take-in", [PLACED; "variant" = "none"], |world, _, it: Progress| {
+            milestone it.best_spare(world).is_some_and(|id| it.sources(id) >= SOURCES) => (|lang| it.spare_words(world, lang));
+            it.has_joined => ("a ring with that node takes effect", "包含该节点的环生效");
+        }),
+        task!("read-on", [PLACED; "variant" = "none"], |world, step| {
+            milestone key_to_read(world).is_some() => (|lang| stored_words(world, lang));
+            milestone key_to_read(world).is_some_and(|key| is_owner_down(world, key)) => (|lang| owner_words(world, lang));
+            reads_past_the_owner(world, step) => ("another node answers a read with its value", "另一个节点应答读取，给出它的值");
+        }),
+        task!("out-of-reach", [PLACED; "variant" = "none"], |world, _, it: Progress| {
+            milestone !it.acknowledged.is_empty() => (|lang| it.acknowledged_words(world, lang));
+            it.acknowledged.iter().any(|key| replicas_left(world, *key).is_empty()) => (|lang| it.replica_words(world, lang));
+        }),
         task!("break-modulo", [PLACED; "variant" = "modulo"], breaks "affected-arcs"),
         task!("break-points", [PLACED; "variant" = "one-point"], breaks "balance"),
         task!("break-machine", [PLACED; "variant" = "same-machine"], breaks "readable"),
         task!("break-router", [PLACED; "variant" = "stale-router"], breaks "readable"),
-        task!("build-owner", [PLACED; "rule" = "owner", "variant" = "none"], sometimes(|_, records| {
-            let (key, _) = written(records).next()?;
-            Some(text!("a write of {key} is acknowledged", "对 {key} 的写入得到确认"))
-        })),
+        task!("build-owner", [PLACED; "rule" = "owner", "variant" = "none"], |_, step| {
+            written(step).next().is_some() => ("a write is acknowledged", "写入得到确认");
+        }),
     ]
+}
+
+#[rustfmt::skip]
+pub fn refutations() -> Vec<Refutation<Ch>> {
+    vec![
+        mistake!("modulo-is-fine", "break-modulo", ["variant" = "modulo"], |world, step| committed(world, step).is_some() && most_moved(world)),
+        mistake!("relieves-all", "relieves-one", ["variant" = "one-point"], when_remembered(relieves_one_only)),
+        mistake!("writes-go-on", "write-waits", [], when_remembered(write_waits)),
+        mistake!("all-at-once", "old-ring", [], when_remembered(refused_then_written)),
+        mistake!("crash-moves", "back-in-time", [], when_remembered(back_in_time)),
+        mistake!("last-node", "one-has-all", ["variant" = "last-node"], when_remembered(one_has_all)),
+    ]
+}
+
+/// What the tasks need to know of a run.
+#[derive(Clone, Hash, Default)]
+struct Progress {
+    acknowledged: Vec<Key>,
+    /// Which node took over keys, and from which.
+    takeovers: Vec<(NodeId, NodeId)>,
+    /// Whether a spare with enough sources has become a member.
+    has_joined: bool,
+}
+
+impl Memory<Ch> for Progress {
+    fn observe(&mut self, world: &World<Ch>, step: &[Record<Ch>]) {
+        for (key, _) in written(step) {
+            add_once(&mut self.acknowledged, key);
+        }
+        for (id, note) in notes(step) {
+            match note {
+                Note::TookOver(from, _) => add_once(&mut self.takeovers, (id, *from)),
+                Note::Commits(members) => {
+                    let mut newcomers = members.nodes.iter().filter(|id| id.0 >= world.protocol().members);
+                    self.has_joined |= newcomers.any(|id| self.sources(*id) >= SOURCES);
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+impl Progress {
+    fn sources(&self, id: NodeId) -> usize {
+        self.takeovers.iter().filter(|(to, _)| *to == id).count()
+    }
+
+    fn best_spare(&self, world: &World<Ch>) -> Option<NodeId> {
+        let config = world.protocol();
+        config.storage_ids().skip(config.members.into()).max_by_key(|id| self.sources(*id))
+    }
+
+    /// The acknowledged keys, beginning with the one that has the fewest replicas left.
+    fn weakest_first(&self, world: &World<Ch>) -> Vec<Key> {
+        let mut keys = self.acknowledged.clone();
+        if let Some(weakest) = (0..keys.len()).min_by_key(|at| replicas_left(world, keys[*at]).len()) {
+            keys.swap(0, weakest);
+        }
+        keys
+    }
+
+    fn spare_words(&self, world: &World<Ch>, lang: Lang) -> String {
+        let spare = self.best_spare(world).filter(|id| self.sources(*id) > 0);
+        let state = spare.map(|id| say!(lang, "S{id}, from {}", "S{id} 已从 {} 个节点接管", self.sources(id)));
+        with_state(lang, "a spare node takes keys from at least 3 nodes", "备用节点从至少 3 个节点接管键", state)
+    }
+
+    fn acknowledged_words(&self, world: &World<Ch>, lang: Lang) -> String {
+        with_state(lang, "a write is acknowledged", "写入得到确认", places(world, &self.weakest_first(world), lang))
+    }
+
+    fn replica_words(&self, world: &World<Ch>, lang: Lang) -> String {
+        let state = self.weakest_first(world).first().and_then(|key| {
+            let left = replicas_left(world, *key);
+            (!left.is_empty()).then(|| say!(lang, "{key} still has {}", "{key} 还剩 {}", labels(&left)))
+        });
+        with_state(lang, "all replicas of one such key are down", "其中一个键的副本全部宕机", state)
+    }
+}
+
+/// The replicas of a key that are not down.
+fn replicas_left(world: &World<Ch>, key: Key) -> Vec<NodeId> {
+    let replicas = ring_now(world).map_or(&[][..], |ring| ring.replicas(key));
+    replicas.iter().copied().filter(|id| !is_down(world, *id)).collect()
+}
+
+fn owner(world: &World<Ch>, key: Key) -> Option<NodeId> {
+    ring_now(world)?.owner(key)
+}
+
+fn is_owner_down(world: &World<Ch>, key: Key) -> bool {
+    owner(world, key).is_some_and(|id| is_down(world, id))
+}
+
+/// A stored key: if possible, one whose owner is down.
+fn key_to_read(world: &World<Ch>) -> Option<Key> {
+    let keys = stored(world);
+    keys.iter().find(|key| is_owner_down(world, **key)).or(keys.first()).copied()
+}
+
+fn reads_past_the_owner(world: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    noted(step, |id, note| match note {
+        Note::Served(key, _, Some(_)) => is_owner_down(world, *key) && owner(world, *key) != Some(id),
+        _ => false,
+    })
+}
+
+fn stored_words(world: &World<Ch>, lang: Lang) -> String {
+    with_state(lang, "a key is stored", "存有一个键", places(world, key_to_read(world).as_slice(), lang))
+}
+
+fn owner_words(world: &World<Ch>, lang: Lang) -> String {
+    let state =
+        key_to_read(world).and_then(|key| Some(say!(lang, "S{} owns {key}", "{key} 归 S{}", owner(world, key)?)));
+    with_state(lang, "its owner is down, but still in the ring", "它的归属节点已宕机，但仍在环中", state)
+}
+
+/// Where the first three of these keys are stored.
+fn places(world: &World<Ch>, keys: &[Key], lang: Lang) -> Option<String> {
+    let place = |key: &Key| {
+        let holders = world.protocol().storage_ids().filter(|id| has(world, *id, *key));
+        say!(lang, "{key} is on {}", "{key} 存于 {}", joined(holders.map(node_label), " "))
+    };
+    (!keys.is_empty()).then(|| strung(keys.iter().take(3).map(place), lang.pick("; ", "；")))
+}
+
+fn with_state(lang: Lang, en: &'static str, zh: &'static str, state: Option<String>) -> String {
+    match state {
+        Some(state) => say!(lang, "{en} ({state})", "{zh}（{state}）"),
+        None => lang.pick(en, zh).to_owned(),
+    }
+}
+
+/// More than two thirds of the keys have a new owner.
+fn most_moved(world: &World<Ch>) -> bool {
+    moved(world).is_some_and(|moved| moved * 3 > usize::from(world.protocol().keys) * 2)
+}
+
+/// A new ring takes keys from only one node of the ring before.
+fn relieves_one_only(ring: &mut View, world: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    let Some(now) = committed(world, step) else { return false };
+    let before = core::mem::replace(ring, now.clone());
+    let mut relieved = Vec::new();
+    for key in world.protocol().key_ids() {
+        if let (Some(from), Some(to)) = (before.owner(key), now.owner(key))
+            && from != to
+        {
+            add_once(&mut relieved, from);
+        }
+    }
+    relieved.len() == 1
+}
+
+/// A write has been waiting for a second.
+fn write_waits(since: &mut Option<Micros>, world: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    for record in step {
+        match &record.what {
+            What::Sent { payload, .. } if matches!(**payload, Message::Write { .. }) => {
+                *since = since.or(Some(world.now()));
+            }
+            What::Replied { .. } => *since = None,
+            _ => {}
+        }
+    }
+    since.is_some_and(|since| world.now() - since >= Micros::from_s(1))
+}
+
+/// A write succeeds after a router with an old ring was refused.
+fn refused_then_written(was_refused: &mut bool, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    *was_refused |= noted(step, |_, note| matches!(note, Note::RefusedStale(_)));
+    *was_refused && written(step).next().is_some()
+}
+
+/// A node that crashed serves a value again before a new ring is proposed.
+fn back_in_time(crashed: &mut Option<NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    for record in step {
+        match &record.what {
+            What::Input { .. } | What::Spoiled { .. } => *crashed = record.crashed().or(*crashed),
+            What::Noted { note: Note::Proposes(_), .. } => *crashed = None,
+            What::Noted { node, note: Note::Served(_, _, Some(_)) } if *crashed == Some(*node) => return true,
+            _ => {}
+        }
+    }
+    false
+}
+
+/// At least eight keys were written, and one node owns them all.
+fn one_has_all(owners: &mut LiteMap<Key, NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    owners.extend(written(step).map(|(key, version)| (key, version.node)));
+    owners.len() >= 8 && owners.first().is_some_and(|(_, only)| owners.values().all(|owner| owner == only))
 }
