@@ -5,7 +5,6 @@ mod experiments;
 mod outlook;
 mod properties;
 pub mod protocol;
-mod refute;
 mod setup;
 mod story;
 mod tasks;

@@ -292,7 +292,7 @@ fn apart(world: &World) -> Option<Text> {
 
 const SAME: Text = Text::new("All replicas hold the same counter.", "所有副本的计数器都相同。");
 
-pub fn together_again(differed: &mut bool, world: &World, _: &[Record]) -> Option<Text> {
+fn together_again(differed: &mut bool, world: &World, _: &[Record]) -> Option<Text> {
     let agree = agree(world);
     *differed |= !agree;
     (*differed && agree).then_some(SAME)

@@ -5,37 +5,26 @@ mod operations;
 mod states;
 
 use super::cluster::{R1, R2, Record, World, agree, client, disks, is_away, is_honest, merged, own, total, unacked};
-use super::{CountersLesson, experiments, outlook, refute, tasks};
+use super::{CountersLesson, experiments, outlook, tasks};
 use crate::protocol::Request::{Add, Read, Sub};
 use crate::protocol::{Count, Counters, Message, Note, Reply, Request};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, MessageFault, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Params, Prediction, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
 use kit::{answers, ask, each_asks, inputs, question, sent};
 
 type Script = kit::session::story::Script<Counters>;
 type Card = kit::session::story::Card<Counters>;
 
 impl Teaching for CountersLesson {
-    kit::scripts![states, deltas, operations];
+    kit::teaching!([states, deltas, operations], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }
-    fn conditions(task: &str, seen: &Seen<'_, Counters>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Counters>> {
-        tasks::tasks()
-    }
-
-    fn refutations() -> Vec<Refutation<Counters>> {
-        refute::refutations()
-    }
-
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         let counters = world.protocol();
         let clients = world.ids().filter(|id| !counters.is_replica(*id));

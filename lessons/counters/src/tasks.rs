@@ -1,156 +1,157 @@
-//! The tasks and their goals.
+//! The tasks, and the runs that refute common mistakes.
 
 use super::CountersLesson as This;
 use super::cluster::{R1, Record, World, agree, client, disks, is_away, is_honest, own, total};
-use super::properties::{Ledger, together_again};
-use crate::protocol::{Count, Counters, Identity, Note, Reply, Request};
-use engine::checks::sometimes;
-use engine::i18n::{Lang, Text};
-use engine::sim::{Input, NodeFault, What};
-use kit::session::{Seen, Task, TaskCondition};
-use kit::{remember, task};
-
-/// Two clients have read different values, and their replicas still hold these values.
-pub fn reads_differ(world: &World, _: &[Record]) -> Option<Text> {
-    let mut reads = world.ids().filter_map(|id| {
-        let client = client(world, id)?;
-        client.last.filter(|last| *last == Reply::Value(total(world, client.replica).value()))
-    });
-    let first = reads.next()?;
-    let text = Text::new("two clients read different values", "两个客户端读到了不同的值");
-    reads.any(|other| other != first).then_some(text)
-}
-
-/// A count that existed only on a crashed replica has reached every replica.
-fn returns(away: &mut Option<(Identity, Count)>, world: &World, _: &[Record]) -> Option<Text> {
-    if let Some((id, disk)) = disks(world).find(|(id, _)| is_away(world, *id)) {
-        *away = Some((disk.identity(id), own(world, id)));
-    }
-    let (owner, count) = (*away)?;
-    let text = Text::new("the missing update has reached every replica", "缺失的更新已传到所有副本");
-    disks(world).all(|(_, disk)| disk.counter.get(owner).covers(count)).then_some(text)
-}
-
-fn justifies(last: Option<Reply>, amount: u32) -> bool {
-    matches!(last, Some(Reply::Value(stock)) if stock >= i64::from(amount))
-}
-
-/// A value is negative even without the subtractions that no read had justified. `unchecked` is their sum.
-pub fn oversold(unchecked: &mut i64, world: &World, records: &[Record]) -> Option<Text> {
-    for record in records {
-        if let What::Invoked { node, request: Request::Sub(amount), .. } = record.what {
-            let last = client(world, node).and_then(|client| client.last);
-            if !justifies(last, amount) {
-                *unchecked += i64::from(amount);
-            }
-        }
-    }
-    let text = Text::new("the stock is negative although the buyers checked it", "买家事先查过库存，库存仍成了负数");
-    world.protocol().replica_ids().any(|id| total(world, id).value() < -*unchecked).then_some(text)
-}
-
-fn is_false(total: Count, ledger: &Ledger) -> bool {
-    total.p > ledger.begun.p.saturating_add(1_000)
-}
-
-/// All replicas are honest, and they agree on a count far beyond all requests.
-fn poisoned(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<Text> {
-    ledger.observe(world, records);
-    let text = Text::new("honest replicas agree on a false value", "诚实的副本一致持有错误的值");
-    (is_false(total(world, R1), ledger) && is_honest(world) && agree(world)).then_some(text)
-}
+use super::properties::Ledger;
+use crate::protocol::{Count, Counters, Identity, Reply, Request};
+use engine::checks::Monitor;
+use engine::sim::{NodeId, What};
+use kit::session::{Refutation, Task};
+use kit::{Memory, answers, checklist, is_down, mistake, task, when_remembered};
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Counters>> {
     vec![
-        task!("apart", ["mode" = "state", "variant" = "none"], sometimes(reads_differ)),
-        task!("away", ["mode" = "state", "variant" = "none", "fan" = "all"], remember(returns)),
-        task!("below-zero", ["mode" = "state", "variant" = "none", "fan" = "all", "kind" = "pn"], remember(oversold)),
-        task!("poison", ["mode" = "state", "variant" = "none", "fan" = "all", "lies" = "all", "checksum" = "on"], remember(poisoned)),
+        task!("apart", ["mode" = "state", "variant" = "none"], |world, _| {
+            milestone totals(world).any(|count| count.value() != total(world, R1).value())
+                => ("two replicas hold different values", "两个副本的值不同");
+            reads_differ(world) => ("their clients have both read those values", "它们的客户端都读到了各自的值");
+        }),
+        task!("away", ["mode" = "state", "variant" = "none", "fan" = "all"], |world, _, it: Progress| {
+            milestone it.hider(world).is_some()
+                => ("a replica is down with an addition that no other has", "有副本宕机，它的一次累加别的副本都没有");
+            milestone it.hider(world).is_some_and(|id| !is_down(world, id)) => ("it restarts with its disk", "它带着磁盘重启");
+            it.has_hidden_spread(world) => ("the addition reaches every replica", "这次累加传到所有副本");
+        }),
+        task!("below-zero", ["mode" = "state", "variant" = "none", "fan" = "all", "kind" = "pn"], |world, _, it: Progress| {
+            milestone it.checked_sales >= 2
+                => ("two subtractions each follow a read that showed enough stock", "两次减法之前，客户端都读到了足够的库存");
+            it.is_oversold(world) => ("such subtractions take a replica below zero", "这样的减法使某个副本的值小于零");
+        }),
+        task!("poison", ["mode" = "state", "variant" = "none", "fan" = "all", "lies" = "all", "checksum" = "on"], |world, _, it: Progress| {
+            is_honest(world) => ("no replica lies now", "现在没有副本说谎");
+            milestone totals(world).any(|count| it.is_false(count)) => ("a replica has merged a false count", "有副本合并了错误的计数");
+            it.is_false(total(world, R1)) && agree(world) => ("all replicas hold the same false value", "所有副本持有同一个错误的值");
+        }),
         task!("lww", ["mode" = "state", "variant" = "plain-lww"], breaks "no-lost-add"),
         task!("double", ["mode" = "state", "variant" = "merge-adds"], breaks "never-over"),
         task!("minus", ["mode" = "state", "variant" = "one-map", "kind" = "pn"], breaks "no-lost-add"),
         task!("twice", ["mode" = "state", "variant" = "retries-elsewhere"], breaks "never-over"),
         task!("forget", ["mode" = "state", "variant" = "slot-forgotten"], breaks "no-lost-add"),
         task!("repeat", ["mode" = "op", "variant" = "ops-undeduped"], breaks "never-over"),
-        task!("build-merge", ["rule" = "merge", "mode" = "state", "variant" = "none", "nodes" = 2], remember(together_again)),
-        task!("build-count", ["rule" = "count", "mode" = "state", "variant" = "none", "nodes" = 2], remember(together_again)),
+        task!("build-merge", ["rule" = "merge", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
+        task!("build-count", ["rule" = "count", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
     ]
 }
 
-pub fn conditions(task: &str, seen: &Seen<'_, Counters>, lang: Lang) -> Vec<TaskCondition> {
-    let (world, is) = (seen.world, |is_met, en, zh| TaskCondition::new(is_met, lang.pick(en, zh)));
-    let any = |is: &dyn Fn(Count) -> bool| disks(world).any(|(id, _)| is(total(world, id)));
-    let (mut ledger, mut lasts, mut checked, mut unchecked) =
-        (Ledger::default(), vec![None; world.slots().len()], 0, 0);
-    // The replica whose latest count nobody has learned, and one that restarted with such a count.
-    let (mut alone, mut back) = (None, None);
-    for record in &seen.records {
-        match &record.what {
-            What::Invoked { node, request: Request::Sub(amount), .. } if justifies(lasts[node.index()], *amount) => {
-                checked += 1
+fn agree_again() -> impl Monitor<Counters> {
+    checklist!(|world, _| {
+        once !agree(world) => ("the replicas' counters have differed", "各副本的计数器曾经不同");
+        agree(world) => ("all replicas hold the same counter now", "现在所有副本的计数器都相同");
+    })
+}
+
+#[rustfmt::skip]
+pub fn refutations() -> Vec<Refutation<Counters>> {
+    vec![
+        mistake!("merge-is-sum", "double", ["variant" = "merge-adds"], breaks "never-over"),
+        mistake!("lower-the-slot", "variant.one-map", ["variant" = "one-map", "nodes" = 2], breaks "no-lost-add"),
+        mistake!("eventual-loses", "lossy", ["fan" = "all"], when_remembered(seven_despite_losses)),
+        mistake!("fresh-reads", "apart", [], |world, _| reads_differ(world) && is_split(world)),
+        mistake!("guards-stock", "below-zero", ["fan" = "all"], when_remembered(oversold_apart)),
+        mistake!("retry-anywhere", "twice", ["variant" = "retries-elsewhere"], breaks "never-over"),
+        mistake!("sum-of-copies", "seven", ["fan" = "all"], |world, _| is_seven(world)),
+        mistake!("largest-wins", "seven", ["nodes" = 2], |world, _| is_seven(world)),
+        mistake!("needs-locks", "alone", [], |world, step| answers(step).next().is_some() && is_first_alone(world)),
+    ]
+}
+
+/// What the tasks need to know of a run.
+#[derive(Clone, Hash, Default)]
+struct Progress {
+    ledger: Ledger,
+    /// The latest slot that existed only on a crashed replica.
+    hidden: Option<(Identity, Count)>,
+    /// How many subtractions followed a read that showed enough stock.
+    checked_sales: u8,
+    /// The sum of all other subtractions.
+    unchecked_amount: i64,
+}
+
+impl Memory<Counters> for Progress {
+    fn observe(&mut self, world: &World, step: &[Record]) {
+        self.ledger.observe(world, step);
+        if let Some((id, disk)) = disks(world).find(|(id, _)| is_away(world, *id)) {
+            self.hidden = Some((disk.identity(id), own(world, id)));
+        }
+        for record in step {
+            if let What::Invoked { node, request: Request::Sub(amount), .. } = record.what {
+                let last = client(world, node).and_then(|client| client.last);
+                if matches!(last, Some(Reply::Value(stock)) if stock >= i64::from(amount)) {
+                    self.checked_sales = self.checked_sales.saturating_add(1);
+                } else {
+                    self.unchecked_amount += i64::from(amount);
+                }
             }
-            What::Invoked { request: Request::Sub(amount), .. } => unchecked += i64::from(*amount),
-            What::Invoked { .. } => ledger.observe(world, core::slice::from_ref(*record)),
-            What::Replied { node, reply, .. } => lasts[node.index()] = *reply,
-            What::Noted { node, note: Note::Counted(_) } => alone = Some(*node),
-            What::Noted { node, note: Note::Learned(_) } if alone != Some(*node) => alone = None,
-            What::Input { input, node } if *node == alone && matches!(**input, Input::Node(_, NodeFault::Restart)) => {
-                back = back.or(alone)
-            }
-            _ => {}
         }
     }
-    match task {
-        "apart" => vec![
-            is(
-                any(&|it| it.value() != total(world, R1).value()),
-                "two replicas hold different values",
-                "两个副本的值不同",
-            ),
-            is(
-                reads_differ(world, &[]).is_some(),
-                "their clients have both read those values",
-                "它们的客户端都读到了各自的值",
-            ),
-        ],
-        "away" => {
-            let mut away = back.and_then(|id| Some((world.slot(id)?.disk.identity(id), own(world, id))));
-            vec![
-                is(
-                    back.is_some() || disks(world).any(|(id, _)| is_away(world, id)),
-                    "a replica is down with an addition that no other has",
-                    "有副本宕机，它的一次累加别的副本都没有",
-                ),
-                is(back.is_some(), "it restarts with its disk", "它带着磁盘重启"),
-                is(
-                    returns(&mut away, world, &[]).is_some(),
-                    "the addition reaches every replica",
-                    "这次累加传到所有副本",
-                ),
-            ]
-        }
-        "below-zero" => vec![
-            is(
-                checked >= 2,
-                "two subtractions each follow a read that showed enough stock",
-                "两次减法之前，客户端都读到了足够的库存",
-            ),
-            is(
-                oversold(&mut unchecked, world, &[]).is_some(),
-                "such subtractions take a replica below zero",
-                "这样的减法使某个副本的值小于零",
-            ),
-        ],
-        "poison" => vec![
-            is(any(&|it| is_false(it, &ledger)), "a replica has merged a false count", "有副本合并了错误的计数"),
-            is(is_honest(world), "no replica lies now", "现在没有副本说谎"),
-            is(
-                poisoned(&mut ledger, world, &[]).is_some(),
-                "all replicas hold the same false value",
-                "所有副本持有同一个错误的值",
-            ),
-        ],
-        _ => Vec::new(),
+}
+
+impl Progress {
+    /// The replica that owns the hidden slot, unless it has lost its disk.
+    fn hider(&self, world: &World) -> Option<NodeId> {
+        let (owner, _) = self.hidden?;
+        disks(world).find(|(id, disk)| disk.identity(*id) == owner).map(|(id, _)| id)
     }
+
+    fn has_hidden_spread(&self, world: &World) -> bool {
+        self.hidden.is_some_and(|(owner, count)| disks(world).all(|(_, disk)| disk.counter.get(owner).covers(count)))
+    }
+
+    /// Whether a value is negative even without the unchecked subtractions.
+    fn is_oversold(&self, world: &World) -> bool {
+        totals(world).any(|count| count.value() < -self.unchecked_amount)
+    }
+
+    /// Whether a count is far beyond all requests.
+    fn is_false(&self, count: Count) -> bool {
+        count.p > self.ledger.begun.p.saturating_add(1_000)
+    }
+}
+
+fn totals(world: &World) -> impl Iterator<Item = Count> {
+    world.protocol().replica_ids().map(|id| total(world, id))
+}
+
+/// Two clients have read different values, and their replicas still hold these values.
+fn reads_differ(world: &World) -> bool {
+    let mut reads = world.ids().filter_map(|id| {
+        let client = client(world, id)?;
+        client.last.filter(|last| *last == Reply::Value(total(world, client.replica).value()))
+    });
+    reads.next().is_some_and(|first| reads.any(|other| other != first))
+}
+
+fn is_split(world: &World) -> bool {
+    world.network().cuts().next().is_some()
+}
+
+fn is_first_alone(world: &World) -> bool {
+    world.protocol().peers(R1).all(|id| is_down(world, id))
+}
+
+fn is_seven(world: &World) -> bool {
+    agree(world) && total(world, R1).value() == 7
+}
+
+fn seven_despite_losses(has_lost: &mut bool, world: &World, step: &[Record]) -> bool {
+    *has_lost |= step.iter().any(|record| matches!(record.what, What::Lost { .. }));
+    *has_lost && is_seven(world)
+}
+
+/// The stock is negative after buyers checked it on replicas that could not reach each other.
+fn oversold_apart((asked_apart, progress): &mut (bool, Progress), world: &World, step: &[Record]) -> bool {
+    *asked_apart |= is_split(world) && answers(step).next().is_some();
+    progress.observe(world, step);
+    *asked_apart && progress.is_oversold(world)
 }
