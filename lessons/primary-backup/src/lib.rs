@@ -4,7 +4,6 @@ mod experiments;
 mod outlook;
 mod properties;
 pub mod protocol;
-mod refute;
 mod setup;
 mod store;
 mod story;

@@ -8,7 +8,7 @@ use super::PrimaryBackupLesson as This;
 use super::setup::BROKEN;
 use super::store::heard;
 use crate::protocol::{Note, Store, Wait};
-pub use claims::lost;
+pub use claims::{Kept, lost};
 use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
 use claims::{drifts_too_far, on_no_disk, too_much_lost, views_lost};
 use engine::checks::linearizable::{Judged, judged_register};

@@ -4,7 +4,7 @@ mod chain;
 mod takeover;
 
 use super::store::{book, disk, heard, replica, said, serving};
-use super::{PrimaryBackupLesson as This, experiments, outlook, refute, tasks};
+use super::{PrimaryBackupLesson as This, experiments, outlook, tasks};
 use crate::protocol::{Book, Message, Mode, Note, Store, Wait};
 use engine::i18n::{Lang, Text};
 use engine::protocols::register::{Command, Key};
@@ -14,27 +14,18 @@ use kit::register;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
-use kit::session::{Outlook, Params, Prediction, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
 use kit::{ask, crashed, is_down, named, no_or_yes, option_of, question, restarted};
 
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
 
 impl Teaching for This {
-    kit::scripts![takeover, chain];
+    kit::teaching!([takeover, chain], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         outlook::outlook(world, lang)
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Store>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Store>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Store>> {
-        refute::refutations()
     }
     fn requests(world: &World<Store>) -> Vec<(NodeId, Command)> {
         let written = |id| world.slot(id).map_or(0, |slot| slot.disk.sequence);

@@ -31,6 +31,12 @@ impl Kept {
         lacking.next().map(|(_, (index, _))| index)
     }
 
+    /// Whether some server lacks one of the records.
+    pub fn is_missing_somewhere(&self, world: &World<Store>) -> bool {
+        let mut disks = world.protocol().server.replica_ids().filter_map(|id| disk(world, id));
+        disks.any(|disk| self.lacking(ViewNumber::MAX, &disk.log).is_some())
+    }
+
     /// How a server that serves first breaks the promise.
     fn broken(&self, world: &World<Store>) -> Option<Text> {
         serving(world).into_iter().find_map(|id| {
