@@ -4,7 +4,6 @@ mod experiments;
 mod outlook;
 pub mod properties;
 pub mod protocol;
-mod refute;
 mod setup;
 mod story;
 mod tasks;

@@ -4,7 +4,7 @@ mod promises;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use promises::{Reads, Writes, deleted_read};
+pub(crate) use promises::{Reads, Reversals};
 pub use promises::{fresh_read, new_then_old};
 
 use super::QuorumReplicationLesson as This;

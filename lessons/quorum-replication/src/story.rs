@@ -7,12 +7,12 @@ mod sloppy;
 
 use crate::protocol::{Command, Message, Node, Quorums, Register, Request, VersionVector};
 use crate::view::{latest, newest};
-use crate::{QuorumReplicationLesson as This, experiments, outlook, refute, tasks};
+use crate::{QuorumReplicationLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, sent, strung};
 
 type Script = kit::session::story::Script<Quorums>;
@@ -23,20 +23,11 @@ const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
 impl Teaching for This {
-    kit::scripts![quorums, conflicts, sloppy, empty_disk];
+    kit::teaching!([quorums, conflicts, sloppy, empty_disk], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Quorums>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Quorums>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Quorums>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Quorums>> {
-        refute::refutations()
     }
     /// Every write has a value of its own. Clients come first, so that they ask in the run on the home page.
     fn requests(world: &World<Quorums>) -> Vec<(NodeId, Request)> {

@@ -75,7 +75,7 @@ pub struct Writes {
 
 impl Writes {
     /// Looks at a step. True when nothing is promised any more of the writes before.
-    pub(crate) fn observe(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
+    fn observe(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
         let is_void = !self.excuses_nothing && self.losses.are_too_many(world, records);
         if is_void {
             self.all.clear();
@@ -91,6 +91,11 @@ impl Writes {
                 && !VersionVector::default().descends_from(&write.context)
                 && !parts(world).any(|part| part.register.holds(write.dot))
         })
+    }
+
+    /// Whether this is a value that a client has deleted.
+    pub(crate) fn is_deleted(&self, one: &Sibling) -> bool {
+        one.value.is_some() && self.all.iter().any(|write| write.is_deletion && write.context.covers(one.dot))
     }
 
     /// Adds the writes and the answers of a step.
@@ -159,7 +164,7 @@ struct Reading {
 /// The state of [`fresh_read`].
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Reads {
-    writes: Writes,
+    pub(crate) writes: Writes,
     reading: Vec<Reading>,
 }
 
@@ -224,17 +229,6 @@ pub fn stale_regardless(reads: &mut Reads, world: &World<Quorums>, records: &[Re
 pub fn lost_regardless(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.excuses_nothing = true;
     no_lost_write(writes, world, records)
-}
-
-/// Such a read returns a value that was deleted.
-pub fn deleted_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    let hit = fresh_read(reads, world, records)?;
-    let is_deleted = |one: &Sibling| {
-        let mut deletions = reads.writes.all.iter().filter(|write| write.is_deletion);
-        one.value.is_some() && deletions.any(|write| write.context.covers(one.dot))
-    };
-    let mut siblings = super::found(records).flat_map(|register| register.siblings.iter());
-    siblings.any(is_deleted).then_some(hit)
 }
 
 /// An acknowledged value that is on no disk, although no client that had seen it has written since.
