@@ -165,7 +165,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
 }
 
 /// A monitor without memory. The function pointer lets all of them share their code.
-pub fn shown(observe: fn(&World, &[Record]) -> Option<Text>) -> impl Monitor<Transactions> {
+fn shown(observe: fn(&World, &[Record]) -> Option<Text>) -> impl Monitor<Transactions> {
     sometimes(observe)
 }
 

@@ -15,7 +15,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{ask, crash_role, crashed, everybody_runs};
 
 type Script = kit::session::story::Script<Transactions>;
@@ -28,20 +28,11 @@ const MOVE: Request = Request::Move(10, NodeId(0), NodeId(1));
 const MONEY: Subject = Subject::Set(0);
 
 impl Teaching for This {
-    kit::scripts![two_phase, three_phase, saga];
+    kit::teaching!([two_phase, three_phase, saga], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Transactions>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Transactions>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Transactions>> {
-        tasks::refutations()
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         let (one, other, last) = (world.protocol().client(0), last_client(world), last_bank(world));
