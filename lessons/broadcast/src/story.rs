@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{each_asks, strung};
 
 type Script = kit::session::story::Script<Broadcast>;
@@ -20,20 +20,11 @@ type Card = kit::session::story::Card<Broadcast>;
 type Step<'a> = &'a [Record<Broadcast>];
 
 impl Teaching for This {
-    kit::scripts![causal, reliable, total];
+    kit::teaching!([causal, reliable, total], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<Broadcast>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Broadcast>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Broadcast>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Broadcast>> {
-        tasks::refutations()
     }
     fn requests(world: &World<Broadcast>) -> Vec<(NodeId, Request)> {
         each_asks(world.ids(), [Request::Ask, Request::Post])
