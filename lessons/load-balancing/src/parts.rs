@@ -30,6 +30,11 @@ pub fn backend(world: &Site, id: NodeId) -> Option<&Backend> {
     balancer(world)?.backends.get(id.index())
 }
 
+/// The number of recent choices that the same balancer remembers.
+pub fn picks(world: &Site) -> usize {
+    balancer(world).map_or(0, |it| it.recent.len())
+}
+
 /// The server that a balancer chose in this step.
 pub fn chosen(records: &Step) -> Option<NodeId> {
     sent(records).find_map(|(to, message)| matches!(message, Message::Forward(..)).then_some(to))

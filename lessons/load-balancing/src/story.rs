@@ -3,14 +3,14 @@
 mod choosing;
 mod health;
 
-use super::parts::{S3, Site, Step, backend, balancer, totals};
+use super::parts::{S3, Site, Step, backend, balancer, picks, totals};
 use super::{BalancingLesson, chart, experiments, outlook, tasks};
 use crate::protocol::{Ask, Balancing, Kind};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
 use kit::{ask, inputs, is_well};
 
 const S1: NodeId = NodeId(0);
@@ -24,7 +24,7 @@ type Script = kit::session::story::Script<Balancing>;
 type Card = kit::session::story::Card<Balancing>;
 
 impl Teaching for BalancingLesson {
-    kit::scripts![choosing, health];
+    kit::teaching!([choosing, health], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &Site, lang: Lang) -> Option<Outlook> {
@@ -35,18 +35,6 @@ impl Teaching for BalancingLesson {
         chart::gauges(past, lang)
     }
 
-    fn conditions(task: &str, seen: &Seen<'_, Balancing>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-
-    fn tasks() -> Vec<Task<Balancing>> {
-        tasks::tasks()
-    }
-
-    fn refutations() -> Vec<Refutation<Balancing>> {
-        tasks::refutations()
-    }
-
     fn requests(world: &Site) -> Vec<(NodeId, Ask)> {
         let user = NodeId(world.protocol().database().0 + 1);
         let mut all = vec![(user, Ask::Send(Kind::Page)), (user, Ask::Send(Kind::Order))];
@@ -55,10 +43,6 @@ impl Teaching for BalancingLesson {
         }
         all
     }
-}
-
-fn picks(world: &Site) -> usize {
-    balancer(world).map_or(0, |it| it.recent.len())
 }
 
 fn strikes(records: &Step, id: NodeId, fault: NodeFault) -> bool {
