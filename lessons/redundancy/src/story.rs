@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Payload};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{named, noted, option_of, told};
 
 type Script = kit::session::story::Script<Redundancy>;
@@ -21,20 +21,11 @@ type Card = kit::session::story::Card<Redundancy>;
 const SPREAD: Micros = Micros::from_ms(300);
 
 impl Teaching for This {
-    kit::scripts![two_of_three, spare, repair];
+    kit::teaching!([two_of_three, spare, repair], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &Plant, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Redundancy>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Redundancy>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Redundancy>> {
-        tasks::refutations()
     }
     /// Searches repeat these requests without end, so all harmful ones aim at the version and the room of M1.
     fn requests(world: &Plant) -> Vec<(NodeId, Ask)> {
