@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
 use kit::{ask, each_asks};
 
 /// The TTL during a planned move.
@@ -25,7 +25,7 @@ type Script = kit::session::story::Script<Dns>;
 type Card = kit::session::story::Card<Dns>;
 
 impl Teaching for This {
-    kit::scripts![failover, crowd, zone];
+    kit::teaching!([failover, crowd, zone], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Dns>, lang: Lang) -> Option<Outlook> {
@@ -34,16 +34,6 @@ impl Teaching for This {
     fn gauges(_: &World<Dns>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         let name = lang.pick("The number of users whose last visit failed", "上次访问失败的用户数");
         vec![Gauge::new(name, past.here()[2], "", 1)]
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Dns>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Dns>> {
-        tasks::tasks()
-    }
-
-    fn refutations() -> Vec<Refutation<Dns>> {
-        tasks::refutations()
     }
 
     /// In a crowd, only the first users take requests.
