@@ -17,7 +17,7 @@ use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{answers, given, is_well, notes, on_note, remember, seen, sent, told};
 
 /// Function pointers let all monitors of one kind share their code.
-pub fn shown(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> bool) -> impl Monitor<Hdfs> {
+fn shown(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> bool) -> impl Monitor<Hdfs> {
     seen(Text::new(en, zh), is)
 }
 

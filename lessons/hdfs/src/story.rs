@@ -11,26 +11,17 @@ use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 
 type Script = kit::session::story::Script<Hdfs>;
 type Card = kit::session::story::Card<Hdfs>;
 
 impl Teaching for This {
-    kit::scripts![writing, healing];
+    kit::teaching!([writing, healing], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &Cluster, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Hdfs>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Hdfs>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Hdfs>> {
-        tasks::refutations()
     }
     fn requests(world: &Cluster) -> Vec<(NodeId, Request)> {
         let (first, hdfs) = (first_client(world), world.protocol());
