@@ -13,26 +13,17 @@ use engine::sim::{Input, NodeId};
 use kit::ask;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 
 type Script = kit::session::story::Script<Bank>;
 type Card = kit::session::story::Card<Bank>;
 
 impl Teaching for This {
-    kit::scripts![domino, snapshots, wal];
+    kit::teaching!([domino, snapshots, wal], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &Sim, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Bank>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Bank>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Bank>> {
-        tasks::refutations()
     }
     fn requests(world: &Sim) -> Vec<(NodeId, Request)> {
         let bank = world.protocol();

@@ -198,16 +198,18 @@ pub fn undone(paid: &mut Counts, world: &Sim, records: &Step) -> Option<Text> {
     None
 }
 
+/// The crashes during the present recovery.
+#[derive(Clone, Default, Hash)]
+pub struct Interruptions {
+    was_recovering: bool,
+    pub crashes: u32,
+}
+
 /// A recovery finishes after at least `least` further crashes.
-pub fn interrupted(
-    (was_recovering, crashes): &mut (bool, u32),
-    world: &Sim,
-    records: &Step,
-    least: u32,
-) -> Option<Text> {
+pub fn interrupted(seen: &mut Interruptions, world: &Sim, records: &Step, least: u32) -> Option<Text> {
     let has_crashed = records.iter().filter_map(Record::crashed).any(|id| id <= world.protocol().keeper());
-    *crashes += u32::from(*was_recovering && has_crashed);
-    *was_recovering = is_recovering(world);
-    (has!(records, Note::Resumed) && core::mem::take(crashes) >= least)
+    seen.crashes += u32::from(seen.was_recovering && has_crashed);
+    seen.was_recovering = is_recovering(world);
+    (has!(records, Note::Resumed) && core::mem::take(&mut seen.crashes) >= least)
         .then_some(Text::new("The interrupted recovery has finished.", "被打断的恢复已经完成。"))
 }
