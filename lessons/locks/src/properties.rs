@@ -83,7 +83,7 @@ impl Claims for This {
 type Sight = fn(&World<Locks>, &[Record<Locks>]) -> Option<Text>;
 
 /// A monitor without memory. All such monitors share one type, which keeps the page small.
-pub fn on(sight: Sight) -> impl Monitor<Locks> {
+fn on(sight: Sight) -> impl Monitor<Locks> {
     sometimes(sight)
 }
 

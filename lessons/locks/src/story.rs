@@ -18,27 +18,18 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Lesson, Outlook, Params, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
 use kit::{ask, each_asks, is_well};
 
 type Script = kit::session::story::Script<Locks>;
 type Card = kit::session::story::Card<Locks>;
 
 impl Teaching for This {
-    kit::scripts![leases, zookeeper, redlock];
+    kit::teaching!([leases, zookeeper, redlock], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Locks>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Locks>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Locks>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Locks>> {
-        tasks::refutations()
     }
     fn requests(world: &World<Locks>) -> Vec<(NodeId, Request)> {
         each_asks(world.protocol().worker_ids(), [Request::Work, Request::Long, Request::Look])
