@@ -11,14 +11,14 @@ use engine::i18n::Lang;
 use engine::sim::{Input, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
 use kit::{ask, is_down, is_well};
 
 type Script = kit::session::story::Script<Healing>;
 type Card = kit::session::story::Card<Healing>;
 
 impl Teaching for This {
-    kit::scripts![supervisors, probes, reconciliation];
+    kit::teaching!([supervisors, probes, reconciliation], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &System, lang: Lang) -> Option<Outlook> {
@@ -26,15 +26,6 @@ impl Teaching for This {
     }
     fn gauges(world: &System, _: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         vec![outlook::gauge(world, lang)]
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Healing>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Healing>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Healing>> {
-        tasks::refutations()
     }
     fn is_setting(request: &Request) -> bool {
         matches!(request, Request::Strategy(_) | Request::Limit(_) | Request::Threshold(_))
