@@ -11,7 +11,7 @@ use engine::protocols::register::Command;
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Refutation, Seen, Task, TaskCondition, Teaching};
+use kit::session::{Outlook, Seen, Teaching};
 use kit::{add_once, ask};
 
 type Script = kit::session::story::Script<Abd>;
@@ -21,20 +21,11 @@ const S1: NodeId = NodeId(0);
 const SECOND_WRITE: Command = Command::Put { key: X, value: 2 };
 
 impl Teaching for This {
-    kit::scripts![one_writer, several_writers];
+    kit::teaching!([one_writer, several_writers], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn outlook(world: &World<Abd>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
-    }
-    fn conditions(task: &str, seen: &Seen<'_, Abd>, lang: Lang) -> Vec<TaskCondition> {
-        tasks::conditions(task, seen, lang)
-    }
-    fn tasks() -> Vec<Task<Abd>> {
-        tasks::tasks()
-    }
-    fn refutations() -> Vec<Refutation<Abd>> {
-        tasks::refutations()
     }
     /// A writer can write a fresh value, or add one to its last result.
     fn requests(world: &World<Abd>) -> Vec<(NodeId, Command)> {

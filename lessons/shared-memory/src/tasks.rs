@@ -4,12 +4,11 @@ use super::SharedMemoryLesson as This;
 use super::memory::{X, behind, is_majority, newest, operation, read, returned, servers_down, stamped, version};
 use super::properties::wrote_back;
 use crate::protocol::{Abd, Note, Version};
-use engine::checks::{Monitor, sometimes};
-use engine::i18n::{Lang, Text, say};
-use engine::protocols::register::{Command, Key};
+use engine::checks::Monitor;
+use engine::protocols::register::{Command, Key, Value};
 use engine::sim::{Micros, NodeId, Record, What, World};
-use kit::session::{Refutation, Seen, Task, TaskCondition};
-use kit::{crashed, is_down, mistake, noted, remember, seen, task};
+use kit::session::{Refutation, Task};
+use kit::{Memory, checklist, crashed, is_down, mistake, noted, task, when, when_remembered};
 use litemap::LiteMap;
 
 /// One version for each client.
@@ -17,13 +16,34 @@ type ByClient = LiteMap<NodeId, (Key, Version)>;
 
 const STANDSTILL: Micros = Micros::from_s(5);
 
+/// A first line with `||` only shows the way. It is no milestone, because the second line can hold without it.
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Abd>> {
     vec![
-        task!("write-back", ["mode" = "one", "variant" = "none"], sometimes(wrote_back)),
-        task!("half", ["mode" = "one", "variant" = "none"], remember(half_written)),
-        task!("stand-still", ["mode" = "one", "variant" = "none", "wait" = "majority"], remember(stood_still)),
-        task!("lost-count", ["mode" = "several", "variant" = "none"], remember(lost_count)),
+        task!("write-back", ["mode" = "one", "variant" = "none"], |world, step| {
+            milestone world.protocol().registers().any(|key| behind(world, key, newest(world, key)) > 0)
+                => ("a server lacks the newest value", "有服务器缺少最新的值");
+            wrote_back(world, step).is_some() => ("a read stores that value there", "一次读取把这个值存到了那里");
+        }),
+        task!("half", ["mode" = "one", "variant" = "none"], |world, _, it: Progress| {
+            it.unfinished.iter().any(|(_, (key, write))| newest(world, *key) >= write.stamp) || it.has_read_orphan
+                => ("a server has the value of an unfinished write", "有服务器存下了未完成写入的值");
+            milestone it.unfinished.iter().any(|(id, _)| is_down(world, *id))
+                => ("C1 crashes during that write, and stays down", "C1 在这次写入途中崩溃，并保持宕机");
+            it.has_read_orphan => ("another client then reads that value", "随后另一个客户端读到这个值");
+        }),
+        task!("stand-still", ["mode" = "one", "variant" = "none", "wait" = "majority"], |world, step, it: Progress| {
+            world.protocol().registers().any(|key| newest(world, key).counter > 0) || reads_a_value(step)
+                => ("a value is written", "写入一个值");
+            waits STANDSTILL, since it.still_since
+                => ("all clients wait ({} of {} now)", "所有客户端同时等待（目前 {}/{} 个）", waiting(world), world.protocol().clients);
+            reads_a_value(step) => ("a read then returns the value", "随后一次读取返回这个值");
+        }),
+        task!("lost-count", ["mode" = "several", "variant" = "none"], |_, _, it: Progress| {
+            it.have_two_read_alike() || it.has_lost_count => ("two clients read the same value", "两个客户端读到同一个值");
+            milestone !it.bases.is_empty() => ("one writes what it read plus one", "其中一个写入读到的值加一");
+            it.has_lost_count => ("the other writes the same number", "另一个也写入同样的数");
+        }),
         task!("invert", ["mode" = "one", "variant" = "no-write-back"], breaks "order"),
         task!("ahead", ["mode" = "several", "variant" = "own-clock"], breaks "order"),
         task!("rewind", ["mode" = "several", "variant" = "no-compare"], breaks "grows"),
@@ -34,219 +54,109 @@ pub fn tasks() -> Vec<Task<Abd>> {
     ]
 }
 
+#[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Abd>> {
     vec![
-        mistake!("read-only", "write-back", [], sometimes(wrote_back)),
+        mistake!("read-only", "write-back", [], solves "write-back"),
         mistake!("overlap", "invert", ["variant" = "no-write-back"], breaks "order"),
-        mistake!("unconfirmed", "half", [], remember(half_written)),
-        mistake!("leader", "no-leader", [], remember(finished_without_timeout)),
-        mistake!("counting", "lost-count", ["mode" = "several"], remember(lost_count)),
-        mistake!(
-            "slower",
-            "stragglers",
-            ["nodes" = 7],
-            seen::<Abd>(
-                Text::new("a write returns before three servers have it", "三台服务器尚未收到，写入就已返回"),
-                |world, records| returned(records).is_some_and(|(.., it)| behind(world, X, it.stamp) == 3),
-            )
-        ),
-        mistake!(
-            "most-frequent",
-            "outnumbered",
-            ["nodes" = 5],
-            seen::<Abd>(
-                Text::new("a read chooses a value that most servers lack", "读取选中了多数服务器没有的值"),
-                |world, records| noted(records, |_, note| {
-                    matches!(note, Note::Found(key, it) if is_majority(world, behind(world, *key, it.stamp)))
-                }),
-            )
-        ),
-        mistake!(
-            "equal-data",
-            "overwrite",
-            [],
-            seen::<Abd>(
-                Text::new("all servers accept a different value", "所有服务器都接受了不同的值"),
-                |world, records| read(records)
-                    .is_some_and(|(key, it)| it.stamp.counter > 1 && behind(world, key, it.stamp) == 0),
-            )
-        ),
-        mistake!("local-lock", "build-read", [], read_outlives_its_server()),
+        mistake!("unconfirmed", "half", [], solves "half"),
+        mistake!("leader", "no-leader", [], when_remembered(finished_without_timeout)),
+        mistake!("counting", "lost-count", ["mode" = "several"], solves "lost-count"),
+        mistake!("slower", "stragglers", ["nodes" = 7],
+            |world, step| returned(step).is_some_and(|(.., it)| behind(world, X, it.stamp) == 3)),
+        mistake!("most-frequent", "outnumbered", ["nodes" = 5], when::<Abd>(chooses_a_minority_value)),
+        mistake!("equal-data", "overwrite", [],
+            |world, step| read(step).is_some_and(|(key, it)| it.stamp.counter > 1 && behind(world, key, it.stamp) == 0)),
+        mistake!("local-lock", "build-read", [], when::<Abd>(read_outlives_its_server)),
     ]
 }
 
-fn reads_a_value(records: &[Record<Abd>]) -> bool {
-    read(records).is_some_and(|(_, version)| version.value.is_some())
+fn survives() -> impl Monitor<Abd> {
+    checklist!(|world, step| {
+        servers_down(world) > 0 => ("a server is down", "有服务器宕机");
+        reads_a_value(step) => ("a read still returns a value", "仍然读到了值");
+    })
 }
 
-fn survives() -> impl Monitor<Abd> {
-    let text = Text::new("a value is read while a server is down", "有服务器宕机，仍然读到了值");
-    seen::<Abd>(text, |world, records| reads_a_value(records) && servers_down(world) > 0)
+/// What the tasks need to know of a run.
+#[derive(Clone, Hash, Default)]
+struct Progress {
+    /// The writes that have not returned.
+    unfinished: ByClient,
+    /// Whether one of them was read while its writer was down.
+    has_read_orphan: bool,
+    /// Each client's last read, unless it has written since.
+    reads: ByClient,
+    /// The version that each client last incremented.
+    bases: ByClient,
+    has_lost_count: bool,
+    /// Since when all clients have been waiting. It stays once the wait has been long enough.
+    still_since: Option<Micros>,
+}
+
+impl Memory<Abd> for Progress {
+    fn observe(&mut self, world: &World<Abd>, step: &[Record<Abd>]) {
+        let ended = returned(step);
+        if let Some((id, Command::Put { key, value }, _)) = ended {
+            self.finish_write(id, key, value);
+        }
+        if let Some((id, key, version)) = stamped(step) {
+            self.unfinished.insert(id, (key, version));
+        }
+        if let Some((id, Command::Get { key }, version)) = ended {
+            let result = (key, version);
+            self.reads.insert(id, result);
+            self.has_read_orphan |= self.unfinished.iter().any(|(by, write)| *write == result && is_down(world, *by));
+        }
+        if self.still_since.is_none_or(|since| world.now() - since < STANDSTILL) {
+            let is_still = ended.is_none() && waiting(world) == usize::from(world.protocol().clients);
+            self.still_since = is_still.then(|| self.still_since.unwrap_or(world.now()));
+        }
+    }
+}
+
+impl Progress {
+    fn finish_write(&mut self, id: NodeId, key: Key, value: Value) {
+        self.unfinished.remove(&id);
+        let is_base = |(of, base): &(Key, Version)| *of == key && base.value.unwrap_or(0).checked_add(1) == Some(value);
+        if let Some(base) = self.reads.remove(&id).filter(is_base) {
+            self.has_lost_count |= self.bases.iter().any(|(_, other)| *other == base);
+            self.bases.insert(id, base);
+        }
+    }
+
+    fn have_two_read_alike(&self) -> bool {
+        let known = || self.reads.iter().chain(self.bases.iter());
+        known().any(|(one, first)| known().any(|(other, second)| one != other && first == second))
+    }
+}
+
+fn waiting(world: &World<Abd>) -> usize {
+    world.protocol().client_ids().filter(|id| operation(world, *id).is_some()).count()
+}
+
+fn reads_a_value(step: &[Record<Abd>]) -> bool {
+    read(step).is_some_and(|(_, version)| version.value.is_some())
 }
 
 /// Remembers the clients that were writing when a server crashed, for as long as no timer fires.
-fn finished_without_timeout(struck: &mut Vec<NodeId>, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    if crashed(records) {
+fn finished_without_timeout(struck: &mut Vec<NodeId>, world: &World<Abd>, step: &[Record<Abd>]) -> bool {
+    if crashed(step) {
         let writes = |id: &NodeId| operation(world, *id).is_some_and(|it| !it.is_read());
         *struck = world.ids().filter(writes).collect();
     }
     let is_timeout = |record: &Record<Abd>| matches!(record.what, What::Fired { .. });
-    if servers_down(world) == 0 || records.iter().any(is_timeout) {
+    if servers_down(world) == 0 || step.iter().any(is_timeout) {
         struck.clear();
     }
-    let (client, ..) = returned(records)?;
-    struck.contains(&client).then(|| {
-        Text::new(
-            "a server crashes during a write, which finishes without a timeout",
-            "写入途中有服务器崩溃，写入未经超时就完成了",
-        )
-    })
+    returned(step).is_some_and(|(client, ..)| struck.contains(&client))
 }
 
-fn read_outlives_its_server() -> impl Monitor<Abd> {
-    let text = Text::new(
-        "a server that had the value is down, and the others return it",
-        "存有该值的服务器已宕机，其他服务器仍返回了它",
-    );
-    seen::<Abd>(text, |world, records| {
-        let mut down = (world.protocol().server_ids()).filter(|id| is_down(world, *id));
-        reads_a_value(records) && read(records).is_some_and(|(key, it)| down.any(|id| version(world, id, key) == it))
-    })
+fn chooses_a_minority_value(world: &World<Abd>, step: &[Record<Abd>]) -> bool {
+    noted(step, |_, note| matches!(note, Note::Found(key, it) if is_majority(world, behind(world, *key, it.stamp))))
 }
 
-/// Remembers the writes that have not returned.
-fn half_written(open: &mut ByClient, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    if let Some((id, Command::Put { .. }, _)) = returned(records) {
-        open.remove(&id);
-    }
-    if let Some((id, key, version)) = stamped(records) {
-        open.insert(id, (key, version));
-    }
-    let result = read(records)?;
-    let is_orphan = open.iter().any(|(id, write)| *write == result && is_down(world, *id));
-    is_orphan
-        .then(|| Text::new("a read returns a value whose write never returned", "读到了一个值，而它的写入从未返回"))
-}
-
-/// Remembers since when all clients have been waiting, and whether such a wait has lasted five seconds.
-fn stood_still(
-    (since, has_lasted): &mut (Option<Micros>, bool),
-    world: &World<Abd>,
-    records: &[Record<Abd>],
-) -> Option<Text> {
-    *has_lasted |= since.is_some_and(|since| world.now() - since >= STANDSTILL);
-    let all_wait = world.protocol().client_ids().all(|id| operation(world, id).is_some());
-    *since = (all_wait && returned(records).is_none()).then(|| since.unwrap_or(world.now()));
-    (*has_lasted && reads_a_value(records))
-        .then(|| Text::new("the value has survived a standstill of five seconds", "停顿五秒之后，值仍然还在"))
-}
-
-/// Remembers each client's last read, and the version that it last incremented.
-fn lost_count((reads, bases): &mut (ByClient, ByClient), _: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    let (id, command, version) = returned(records)?;
-    let Command::Put { key, value } = command else {
-        reads.insert(id, (command.key(), version));
-        return None;
-    };
-    let is_base = |(of, base): &(Key, Version)| *of == key && base.value.unwrap_or(0).checked_add(1) == Some(value);
-    let base = reads.remove(&id).filter(is_base)?;
-    let is_lost = bases.iter().any(|(_, other)| *other == base);
-    bases.insert(id, base);
-    is_lost.then(|| {
-        Text::new("two clients added one, but the value grew by only one", "两个客户端各加了一，值却只增加了一")
-    })
-}
-
-pub fn conditions(task: &str, seen: &Seen<'_, Abd>, lang: Lang) -> Vec<TaskCondition> {
-    let (world, is) = (seen.world, |is_met, en, zh| TaskCondition::new(is_met, lang.pick(en, zh)));
-    let (writer, mut is_done, mut maps, mut found) =
-        (world.protocol().client(1), false, <(ByClient, ByClient)>::default(), None);
-    for record in &seen.records {
-        let step = core::slice::from_ref(*record);
-        match (task, &record.what) {
-            // The goal needs a read after the crash.
-            ("half", _) => {
-                is_done =
-                    half_written(&mut maps.0, world, step).is_some() || is_done && record.crashed() != Some(writer)
-            }
-            ("lost-count", _) => is_done |= lost_count(&mut maps, world, step).is_some(),
-            (_, What::Noted { note: Note::Replaced(by, _, it), .. }) => is_done |= *by != writer || found == Some(*it),
-            (_, What::Noted { node, note }) if *node == writer => {
-                found = if let Note::Found(_, it) = note { Some(*it) } else { None }
-            }
-            _ => {}
-        }
-    }
-    let known = || maps.0.iter().chain(maps.1.iter());
-    match task {
-        "write-back" => vec![
-            is(
-                is_done || world.protocol().registers().any(|key| behind(world, key, newest(world, key)) > 0),
-                "a server lacks the newest value",
-                "有服务器缺少最新的值",
-            ),
-            is(is_done, "a read stores that value there", "一次读取把这个值存到了那里"),
-        ],
-        "half" => vec![
-            is(
-                known().any(|(_, (key, it))| newest(world, *key) >= it.stamp),
-                "a server has the value of an unfinished write",
-                "有服务器存下了未完成写入的值",
-            ),
-            is(
-                known().any(|(id, _)| is_down(world, *id)),
-                "C1 crashes during that write, and stays down",
-                "C1 在这次写入途中崩溃，并保持宕机",
-            ),
-            is(is_done, "another client then reads that value", "随后另一个客户端读到这个值"),
-        ],
-        "lost-count" => vec![
-            is(
-                is_done || known().any(|one| known().any(|other| one.0 != other.0 && one.1 == other.1)),
-                "two clients read the same value",
-                "两个客户端读到同一个值",
-            ),
-            is(!maps.1.is_empty(), "one writes what it read plus one", "其中一个写入读到的值加一"),
-            is(is_done, "the other writes the same number", "另一个也写入同样的数"),
-        ],
-        "stand-still" => standstill(seen, lang),
-        _ => Vec::new(),
-    }
-}
-
-/// Works out the memory of [`stood_still`] again, from the requests and their ends.
-fn standstill(seen: &Seen<'_, Abd>, lang: Lang) -> Vec<TaskCondition> {
-    let (world, all) = (seen.world, u32::from(seen.world.protocol().clients));
-    let (mut waiting, mut since, mut has_lasted, mut is_read) = (0_u32, None, false, false);
-    for step in seen.records.chunk_by(|a, b| a.step == b.step) {
-        has_lasted |= since.is_some_and(|since| step[0].at >= since + STANDSTILL);
-        for record in step {
-            match record.what {
-                What::Invoked { node, .. } => waiting |= 1 << node.0,
-                What::Replied { node, .. } => waiting &= !(1 << node.0),
-                What::Noted { note: Note::Returned(..), .. } => since = None,
-                _ => waiting &= !record.crashed().map_or(0, |id| 1 << id.0),
-            }
-            is_read |= has_lasted && reads_a_value(core::slice::from_ref(*record));
-        }
-        since = (waiting.count_ones() == all).then(|| since.unwrap_or(step[0].at));
-    }
-    let gone = if has_lasted { 5 } else { since.map_or(0, |since| (world.now() - since).as_ms() / 1_000).min(5) };
-    let count = if gone == 5 { all } else { waiting.count_ones() };
-    let mut wait = TaskCondition::new(
-        gone == 5,
-        say!(
-            lang,
-            "all clients wait for 5 s: {count} of {all}, for {gone} s",
-            "所有客户端同时等待 5 秒：{count}/{all} 个，已等 {gone} 秒"
-        ),
-    );
-    wait.met_at = since.filter(|_| gone < 5).map(|since| since + STANDSTILL);
-    let is_stored = world.protocol().registers().any(|key| newest(world, key).counter > 0);
-    let is = |is_met, en, zh| TaskCondition::new(is_met, lang.pick(en, zh));
-    vec![
-        is(is_stored, "a value is written", "写入一个值"),
-        wait,
-        is(is_read, "a read then returns the value", "随后一次读取返回这个值"),
-    ]
+fn read_outlives_its_server(world: &World<Abd>, step: &[Record<Abd>]) -> bool {
+    let mut down = world.protocol().server_ids().filter(|id| is_down(world, *id));
+    read(step).is_some_and(|(key, it)| it.value.is_some() && down.any(|id| version(world, id, key) == it))
 }
