@@ -5,6 +5,7 @@ mod properties;
 pub mod protocol;
 mod setup;
 mod story;
+mod tasks;
 mod view;
 mod words;
 

@@ -1,8 +1,9 @@
 //! A message comes twice, and the receiver takes its number once.
 
-use super::{Card, Script, passes_over};
+use super::{Card, Script};
 use crate::MyProtocolLesson as This;
 use crate::protocol::{MyProtocol, Next, Note, RECEIVER, SENDER};
+use crate::tasks::passes_over;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, Record, World};
 use kit::session::playground::Move::{Catch, Do, WaitMs};
@@ -31,7 +32,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.message(|_| true)]),
     Card::new("taken", takes).pins(|seen| vec![seen.message(|_| true), seen.fact(RECEIVER, "number")]),
     // A replay repeats the acts with other settings. Its words are under `without.<id>`.
-    Card::new("passed-over", passes_over)
+    Card::new("passed-over", |_, records| passes_over(records))
         .pins(|seen| vec![seen.message(|_| true), seen.fact(RECEIVER, "number")])
         .replay(given!["variant" = "takes-all"], Micros::ZERO, messages_taken),
     Card::new("crashed", |_, records| crashed(records))
@@ -82,7 +83,7 @@ fn questions(_: &Params) -> Vec<Prediction<MyProtocol>> {
             "copy",
             |world, _| on_its_way(world) >= 2,
             yes_or_no,
-            |world, records| passes_over(world, records).then_some(1),
+            |_, records| passes_over(records).then_some(1),
             10,
             0,
         ),
