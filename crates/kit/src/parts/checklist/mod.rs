@@ -29,35 +29,60 @@ type List<P, M> = fn(&World<P>, &[Record<P>], &M, &mut Lines);
 pub struct Checklist<P: Protocol, M> {
     list: List<P, M>,
     memory: M,
+    grader: Grader<P>,
+}
+
+/// The part of a checklist that is compiled once for a lesson, and not for each of its memories.
+#[derive(Clone)]
+struct Grader<P: Protocol> {
     history: History,
     /// The property that must be broken as well.
     property: Option<Box<Watch<P>>>,
 }
 
+impl<P: Protocol> Grader<P> {
+    #[inline(never)]
+    fn grade(&mut self, world: &World<P>, step: &[Record<P>], lines: Lines) -> Signal {
+        let mut is_met = lines.conclude(&mut self.history);
+        if let Some(property) = &mut self.property {
+            Watch::observe_all(core::slice::from_mut(&mut **property), world, step);
+            is_met &= property.is_settled();
+        }
+        if is_met { Signal::Hit(Text::new("", "")) } else { Signal::Quiet }
+    }
+}
+
 impl<P: Protocol, M: Memory<P>> Checklist<P, M> {
     pub fn new(list: List<P, M>) -> Self {
-        Self { list, memory: M::default(), history: History::default(), property: None }
+        Self { list, memory: M::default(), grader: Grader { history: History::default(), property: None } }
     }
 
     /// A goal that has the violation of a property as its last line: see [`crate::breaks`].
     pub fn leading_to(mut self, property: Watch<P>) -> Watch<P> {
-        let (id, name, claim) = (property.id, property.name.clone(), property.claim.clone());
-        self.property = Some(Box::new(property));
-        Watch::sometimes(id, name, claim, self)
+        let id = property.id;
+        let name = property.name.clone();
+        self.grader.property = Some(Box::new(property));
+        let mut goal = super::goal(id, self);
+        goal.name = name;
+        goal
     }
 }
 
 impl<P: Protocol, M: Clone> Clone for Checklist<P, M> {
     fn clone(&self) -> Self {
-        Self { memory: self.memory.clone(), property: self.property.clone(), ..*self }
+        Self { list: self.list, memory: self.memory.clone(), grader: self.grader.clone() }
     }
 }
 
+/// Only a search hashes monitors, and the page searches for no task. So it is spared that code.
 impl<P: Protocol, M: Hash> Hash for Checklist<P, M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
+        if cfg!(target_arch = "wasm32") {
+            return;
+        }
         self.memory.hash(hasher);
-        self.history.hash(hasher);
-        if let Some(property) = &self.property {
+        self.grader.history.hash(hasher);
+        if let Some(property) = &self.grader.property {
             property.hash_memory(hasher);
         }
     }
@@ -66,22 +91,17 @@ impl<P: Protocol, M: Hash> Hash for Checklist<P, M> {
 impl<P: Protocol, M: Memory<P>> Monitor<P> for Checklist<P, M> {
     fn observe(&mut self, world: &World<P>, step: &[Record<P>]) -> Signal {
         self.memory.observe(world, step);
-        let mut lines = Lines::new(self.history, world.now(), None);
+        let mut lines = Lines::new(self.grader.history, world.now(), None);
         (self.list)(world, step, &self.memory, &mut lines);
-        let mut is_met = lines.conclude(&mut self.history);
-        if let Some(property) = &mut self.property {
-            Watch::observe_all(core::slice::from_mut(&mut **property), world, step);
-            is_met &= property.is_settled();
-        }
-        if is_met { Signal::Hit(Text::new("", "")) } else { Signal::Quiet }
+        self.grader.grade(world, step, lines)
     }
 
     fn wait(&self) -> Option<(Micros, Option<Micros>)> {
-        self.property.as_ref()?.wait()
+        self.grader.property.as_ref()?.wait()
     }
 
     fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
-        let mut lines = Lines::new(self.history, world.now(), Some(lang));
+        let mut lines = Lines::new(self.grader.history, world.now(), Some(lang));
         // The learner looks between steps, when no event is happening.
         (self.list)(world, &[], &self.memory, &mut lines);
         lines.into_shown()

@@ -5,11 +5,11 @@ use super::value::Group;
 use crate::scene::{Capsule, Glyph};
 use crate::session::api::views::EventKind;
 use crate::session::lesson::declarations::Returned;
-use crate::session::lesson::rows::{Exchange, MessageKind, Wanted};
+use crate::session::lesson::rows::{Exchange, MessageKind, MessageRow, Wanted};
 use crate::session::lesson::spans::Spans;
 use crate::session::lesson::traits::{MessageOf, Taught};
 use core::any::Any;
-use core::hash::Hash;
+use core::hash::{Hash, Hasher};
 use engine::i18n::Lang;
 use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, Protocol, Record, RecordId, What, extend_digest};
 use xxhash_rust::xxh64::Xxh64;
@@ -20,6 +20,26 @@ pub(crate) struct MessageType {
     variant: u64,
     /// One variant can serve several purposes, as Raft's AppendEntries does.
     purpose: Option<(MessageKind, Exchange, &'static str)>,
+}
+
+impl MessageType {
+    #[inline(never)]
+    fn new(variant: u64, row: Option<MessageRow>) -> Self {
+        Self { variant, purpose: row.map(|row| (row.kind, row.exchange, row.handler)) }
+    }
+}
+
+/// Gets the number out of a discriminant, which only a hasher can.
+struct Sum(u64);
+
+impl Hasher for Sum {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0 += bytes.iter().copied().map(u64::from).sum::<u64>();
+    }
+
+    fn finish(&self) -> u64 {
+        self.0
+    }
 }
 
 /// A record without its protocol's data.
@@ -168,10 +188,9 @@ impl<L: Taught> Trace for Typed<L> {
 
     fn message_type(&self, id: RecordId) -> Option<MessageType> {
         let message = self.payload(id)?;
-        let mut variant = Xxh64::new(0);
+        let mut variant = Sum(0);
         core::mem::discriminant(message).hash(&mut variant);
-        let row = L::ROWS.map(|rows| (rows.message)(message, Wanted::Style));
-        Some(MessageType { variant: variant.digest(), purpose: row.map(|row| (row.kind, row.exchange, row.handler)) })
+        Some(MessageType::new(variant.0, L::ROWS.map(|rows| (rows.message)(message, Wanted::Style))))
     }
 
     fn glyph(&self, id: RecordId) -> Option<Glyph> {
