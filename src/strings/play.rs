@@ -88,6 +88,8 @@ tables! {
     task_text: "What to do", "任务说明";
     conditions: "What the task needs", "任务的条件";
     met: "met: ", "已满足：";
+    lost: "This can no longer come true in this run.", "在这次运行中，这一条已经无法满足。";
+    undo_loss_hint: "Takes back your acts until it can come true again", "撤销你的操作，直到这一条又有可能满足";
     not_met: "not met: ", "未满足：";
 
     // Why?

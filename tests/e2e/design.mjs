@@ -82,7 +82,7 @@ export default {
   },
 
   async 'on a phone a change can be undone, and a damaged address names its cause'(visits) {
-    const page = await opened(visits, `?level=4&${STORM}`, PHONE);
+    const page = await opened(visits, `?level=4&${STORM}&lang=en`, PHONE);
     await part(page, 'server-1').tap();
     await page.locator('[name=queue][value=bounded]').tap();
     await page.locator('[data-role=cell][data-incident=cache][data-passed=true]').waitFor({ state: 'attached' });
@@ -90,6 +90,7 @@ export default {
     await role(page, 'done').tap();
     await role(page, 'undo').tap();
     await page.locator('[data-role=cell][data-incident=cache][data-passed=false]').waitFor();
+    assert.match(page.url(), /&lang=en$/);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
     const causes = { 'level=12': /no level `?12/, 'servers=9': /servers.*9/, 'fencing=on': /needs.*failover/, 'level=1&key=on': /level 2/ };
     for (const [query, cause] of Object.entries(causes)) {

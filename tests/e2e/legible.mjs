@@ -64,7 +64,7 @@ export function measure() {
     logControls: controls.filter((it) => it.matches('[data-role=show-logs], [data-role=logs] input[type=range]')).length,
     canContinue: controls.includes(document.querySelector('.story__onward:enabled')),
     kinds: [...new Set(texts.map((it) => it.classList[0] ?? it.parentElement.classList[0]))],
-        isBesideLogs: Boolean(document.querySelector('.logs--main')),
+    isBesideLogs: Boolean(document.querySelector('.logs--main')),
     places: JSON.stringify([box(svg), onward.bottom, onward.right]),
   };
 }

@@ -28,6 +28,21 @@ async function turnTo({ page }, id) {
 }
 
 export default {
+  async 'a line that is lost says so, and its Undo goes back to before the act that lost it'(visits) {
+    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/cache?task=two-queries', clock: true });
+    const { page } = lesson;
+    const [cache, other] = await Promise.all([/^Cache/, /^Database/].map((name) => page.locator('.nodes').getByRole('button', { name }).getAttribute('data-pick')));
+    await lesson.menu(other, 'Pause');
+    await lesson.menu(cache, 'Crash');
+    await lesson.menu(cache, 'Restart');
+    await page.getByText('can no longer come true').waitFor();
+    assert.deepEqual(await findings(page, TASK), []);
+    await page.click('[data-role=undo-loss]');
+    await page.locator('.conditions__lost').waitFor({ state: 'detached' });
+    assert.deepEqual(await met(lesson), [true, false]);
+    assert.equal(await page.locator('.nodes .node--paused').count(), 1, 'the earlier act stays');
+  },
+
   async 'Skip stands still at the very step of a change, and a reload, Undo and another task keep what they should'(visits) {
     const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry', clock: true });
     const { page } = lesson;

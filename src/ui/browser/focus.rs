@@ -60,8 +60,8 @@ pub fn bring(element: &Element) {
     }
 }
 
-/// Whether a selector that asks for the focus matches.
-pub fn has_focus(selector: &str) -> bool {
+/// Whether any element matches.
+pub fn is_on_page(selector: &str) -> bool {
     find(selector).is_some()
 }
 

@@ -3,6 +3,7 @@
 use crate::session::TaskCondition;
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
@@ -18,10 +19,10 @@ pub type ConditionsQuery = Callback<&'static str, Vec<TaskCondition>>;
 pub struct Props {
     /// The name of the task.
     pub task: &'static str,
-    /// Stands for the conditions of a task that has none.
-    pub title: AttrValue,
     /// Asks the run.
     pub query: ConditionsQuery,
+    /// Takes the wish to undo what lost a condition.
+    pub on_play: Callback<PlayAct>,
 }
 
 /// The conditions, as boxes.
@@ -33,20 +34,29 @@ pub fn Conditions(props: &Props) -> Html {
         let timer = Interval::new(EVERY_MS, move || draw.force_update());
         move || drop(timer)
     });
-    let all = props.query.emit(props.task);
-    let row = |is_met: bool, words: &str| {
-        let word = if is_met { strings.met } else { strings.not_met };
+    let task = props.task;
+    let all = props.query.emit(task);
+    let first_lost = all.iter().position(|line| line.is_lost);
+    let row = |(place, line): (usize, TaskCondition)| {
+        let word = if line.is_met { strings.met } else { strings.not_met };
+        let sign = if line.is_lost { Some(Sign::Close) } else { line.is_met.then_some(Sign::Holds) };
         html! {
-            <li data-met={is_met.to_string()}>
-                <span class="conditions__box">if is_met { { icon(Sign::Holds) } }</span>
-                <span><span class="unseen">{ word }</span>{ words.to_owned() }</span>
+            <li data-met={line.is_met.to_string()} class={line.is_lost.then_some("conditions__lost")}>
+                <span class="conditions__box">{ sign.map(icon) }</span>
+                <span>
+                    <span class="unseen">{ word }</span>{ line.words }
+                    <strong aria-live="polite">{ line.is_lost.then_some(strings.lost) }</strong>
+                </span>
+                if first_lost == Some(place) {
+                    <button type="button" class="btn" data-role="undo-loss" title={strings.undo_loss_hint}
+                        onclick={props.on_play.reform(move |_| PlayAct::UndoLoss(task))}>{ strings.undo }</button>
+                }
             </li>
         }
     };
     html! {
         <ul class="conditions" data-role="conditions" aria-label={strings.conditions}>
-            { for all.iter().map(|condition| row(condition.is_met, &condition.words)) }
-            if all.is_empty() { { row(false, &props.title) } }
+            { for all.into_iter().enumerate().map(row) }
         </ul>
     }
 }

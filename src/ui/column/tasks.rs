@@ -10,7 +10,7 @@ use crate::strings::{PlayStrings, Strings};
 
 use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::enrolment;
-use crate::ui::browser::focus::{come_to, has_focus};
+use crate::ui::browser::focus::{come_to, is_on_page};
 use crate::ui::browser::prose::prose_text;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::storage::{self, use_other_tabs};
@@ -38,7 +38,7 @@ static FOREIGN_SEED: Text = Text::new(
 fn use_coming_to(props: &Props) {
     let on = props.on.clone();
     use_effect_with((props.task.clone(), props.prose.is_whole()), move |(task, is_whole)| match (task, is_whole) {
-        (Some(_), true) if !has_focus("#tab-tasks:focus") => come_to(".task--asked"),
+        (Some(_), true) if !is_on_page("#tab-tasks:focus") => come_to(".task--asked"),
         (Some(_), false) => on.emit(Act::MoreWords),
         _ => {}
     });
@@ -146,7 +146,7 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
                 <details class="task__goal" open={!(props.is_at_work && is_medium("(max-width: 900px)"))}>
                     <summary>{ PlayStrings::of(lang).task_text }</summary>{ prose_text(goal) }
                 </details>
-                <Conditions task={id} {title} query={&props.conditions} />
+                <Conditions task={id} query={&props.conditions} on_play={&props.on_play} />
                 { hint }
             } else {
                 { prose_text(goal) }{ hint }

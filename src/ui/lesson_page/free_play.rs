@@ -93,6 +93,7 @@ impl LessonPage {
             PlayAct::Tool(tool) if tool == self.tool_in_hand() => self.choose_tool(StageTool::Look),
             PlayAct::Tool(tool) => self.choose_tool(tool),
             PlayAct::Undo => self.undo_skip().unwrap_or_else(|| self.undo()),
+            PlayAct::UndoLoss(task) => self.undo_loss(task),
             PlayAct::Wait => self.wait(),
             PlayAct::Logs(is_open) => {
                 self.panes.logs = Some(is_open);
@@ -285,7 +286,7 @@ impl LessonPage {
         self.free.guess.take_if(|(question, copy)| {
             question.answer.is_none()
                 && last.is_some_and(|told| told.at > copy.status().now)
-                && !crate::ui::browser::focus::has_focus(".guess[open]")
+                && !crate::ui::browser::focus::is_on_page(".guess[open]")
         });
     }
 

@@ -69,7 +69,7 @@ impl LessonPage {
             self.play_or_rest();
         }
         // The button gives way to the next.
-        if crate::ui::browser::focus::has_focus("[data-role=suggestion]:focus") {
+        if crate::ui::browser::focus::is_on_page("[data-role=suggestion]:focus") {
             self.attention.focus = Some(NEXT);
         }
         self.refresh();

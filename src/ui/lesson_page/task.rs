@@ -28,14 +28,14 @@ const SLICE_MS: f64 = 24.0;
 pub struct Skip {
     task: &'static str,
     /// Which conditions were met when it began.
-    met: Vec<bool>,
+    met: Vec<Option<bool>>,
     from: Micros,
     first_step: u32,
 }
 
-/// Which conditions of a task are met.
-fn met(run: &dyn Session, task: &str) -> Vec<bool> {
-    run.conditions(task, Lang::En).iter().map(|condition| condition.is_met).collect()
+/// Whether each condition of a task is met; `None` for one that is lost.
+fn met(run: &dyn Session, task: &str) -> Vec<Option<bool>> {
+    run.conditions(task, Lang::En).iter().map(|it| (!it.is_lost).then_some(it.is_met)).collect()
 }
 
 impl LessonPage {
@@ -104,6 +104,20 @@ impl LessonPage {
         self.pause();
         self.playback.motion = Motion::Rests;
         Some(())
+    }
+
+    /// Takes acts back until no condition of the task is lost. If none of the reader's acts lost it, the task begins anew.
+    pub(super) fn undo_loss(&mut self, task: &'static str) {
+        let is_lost = |run: &RunCell| run.borrow().conditions(task, Lang::En).iter().any(|it| it.is_lost);
+        while let Some(run) = self.run.clone().filter(is_lost) {
+            let before = run.borrow().status().step;
+            self.undo();
+            if run.borrow().status().step >= before {
+                self.start_task(task);
+                break;
+            }
+        }
+        self.attention.focus = Some(".task--asked");
     }
 
     /// One frame of the skip, if there is one. It looks at the conditions after every step, since one may hold for a

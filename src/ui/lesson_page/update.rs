@@ -172,10 +172,10 @@ impl LessonPage {
         self.free.clock.caught();
         self.free.has_caught = matches!(inputs, [Input::Message(..), ..]);
         // What had the focus may be gone with the fault that it stood for, or with the story's buttons.
-        if crate::ui::browser::focus::has_focus(
+        if crate::ui::browser::focus::is_on_page(
             ".message :focus-visible, .remedy:focus-visible, [data-role=repair]:focus-visible",
         ) || was_free != self.is_free()
-            && crate::ui::browser::focus::has_focus(".aside :focus, .lesson__controls :focus")
+            && crate::ui::browser::focus::is_on_page(".aside :focus, .lesson__controls :focus")
         {
             self.attention.focus = Some("[data-role=act], .story__onward");
         }

@@ -13,7 +13,7 @@ use crate::strings::Strings;
 use crate::strings::values::link_error;
 use crate::ui::browser::chunks::{Chunk, Coming, over};
 use crate::ui::browser::deferred::Deferred;
-use crate::ui::browser::focus::has_focus;
+use crate::ui::browser::focus::is_on_page;
 use crate::ui::column::StoryColumn;
 use crate::ui::column::setup::Specs;
 use crate::ui::column::story::Showing;
@@ -207,7 +207,7 @@ impl LessonPage {
         let on_focus = move |event: FocusEvent| {
             point.emit(thing_of(event.target()));
             // A message that moved on would take the focus with it.
-            if has_focus(".message :focus-visible") {
+            if is_on_page(".message :focus-visible") {
                 play.emit(PlayAct::Wait);
             }
         };

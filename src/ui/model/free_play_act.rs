@@ -35,6 +35,8 @@ pub enum PlayAct {
     Tool(StageTool),
     /// Take the last act back.
     Undo,
+    /// Take acts back until this task can be solved again.
+    UndoLoss(&'static str),
     /// Stand still until the next act.
     Wait,
     /// Open the playground at its start.

@@ -6,7 +6,7 @@ use super::work::{News, Order};
 use crate::i18n::Text;
 use crate::lessons::design::scorecard::{Address, Choices, Incident, Level};
 use crate::session::TaskView;
-use crate::ui::browser::focus::{bring, focus_on, has_focus};
+use crate::ui::browser::focus::{bring, focus_on, is_on_page};
 use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::browser::{enrolment, keyboard, site_url, storage};
 use crate::ui::lab::thread::Thread;
@@ -14,7 +14,7 @@ use crate::ui::model::design::asked::Asked;
 use crate::ui::model::design::drafts::Drafts;
 use crate::ui::model::design::editor::{Editor, Tested};
 use crate::ui::model::design::part::Part;
-use crate::ui::model::route::{DESIGN, asks_designer};
+use crate::ui::model::route::{DESIGN, asks_designer, only_lang};
 use crate::ui::site::progress::{keep_solved, solved_before};
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
@@ -33,7 +33,7 @@ pub enum Msg {
     Arrive,
     Prefs(Prefs),
     Change(Choices),
-    /// Buys a ghost, or opens the choices of a part.
+    /// Buys a part that is for sale, or opens the choices of one that the shop has.
     Press(Part),
     ClosePart,
     /// Opens a cell.
@@ -101,8 +101,15 @@ pub fn drafts() -> Drafts {
     Drafts(storage::get(&drafts_key()).unwrap_or_default()).with_won(won_levels().into_iter())
 }
 
+/// It keeps the language that the present address asks for.
 pub fn hash_of(address: Address) -> String {
-    address.hash(enrolment::course().as_deref())
+    let mut hash = address.hash(enrolment::course().as_deref());
+    let present = site_url::asked();
+    let own = present.split("course=").next().and_then(|own| own.split_once('?'));
+    if let Some(lang) = own.and_then(|(_, query)| only_lang(query)) {
+        hash.insert_str(hash.find("&course=").unwrap_or(hash.len()), &format!("&lang={}", lang.tag()));
+    }
+    hash
 }
 
 /// Changes the address without a new entry in the history, and without an event.
@@ -116,7 +123,7 @@ fn on_key(event: &Event) -> Option<Msg> {
     match &*keyboard::key_name(event) {
         // Whatever is open over the run closes first.
         "Escape"
-            if !has_focus(
+            if !is_on_page(
                 "dialog[open], .dropdown__panel:not([hidden]), .menu, .lesson__over, .stage--cut, .stage--crash, .stage--catch",
             ) =>
         {
@@ -124,7 +131,7 @@ fn on_key(event: &Event) -> Option<Msg> {
         }
         "z" if (event.ctrl_key() || event.meta_key())
             && !event.shift_key()
-            && !has_focus("dialog[open], .watching__column") =>
+            && !is_on_page("dialog[open], .watching__column") =>
         {
             Some(Msg::Undo)
         }

@@ -12,9 +12,10 @@ use yew::prelude::*;
 
 pub enum Search {
     Idle,
-    /// Its thread, which ends when it is dropped, and see [`News::Searching`].
     Running {
+        /// Dropping it stops the search.
         _thread: Thread,
+        /// See [`News::Searching`].
         runs: Option<u32>,
     },
     Found(Find),

@@ -6,7 +6,7 @@ mod lists;
 use super::controls::Acting;
 use super::words;
 use crate::sim::{MessageId, NodeId};
-use crate::ui::browser::focus::{focus_on, has_focus};
+use crate::ui::browser::focus::{focus_on, is_on_page};
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::widgets::paged::Paged;
 use yew::prelude::*;
@@ -101,7 +101,7 @@ fn use_focus(chosen: Chosen) -> Callback<MouseEvent> {
     let was_pressed = use_mut_ref(|| false);
     let pressed = was_pressed.clone();
     use_effect(move || {
-        if was_pressed.take() && !has_focus(":focus") {
+        if was_pressed.take() && !is_on_page(":focus") {
             focus_on(".tray");
         }
     });
