@@ -14,9 +14,9 @@ const SHOWN_WITH_THREE: usize = 4;
 pub fn tasks() -> Vec<Task<Broadcast>> {
     vec![
         task!("overtake", ["order" = "fifo", "spread" = "relay", "variant" = "none"], |world, step| {
-            milestone once noted(step, |_, note| matches!(note, Note::Posted(it) if is_answer(it)))
+            milestone once posts_answer(step)
                 => ("a question is answered", "有问题得到了回答");
-            noted(step, |_, note| matches!(note, Note::Shown(it) if is_answer(it))) && overtaken(world).is_some()
+            shows_answer(step) && overtaken(world).is_some()
                 => ("a member shows the answer before the question", "有成员先显示回答，后显示问题");
         }),
         task!("release", ["order" = "causal", "variant" = "none"], |world, step| {
@@ -42,7 +42,7 @@ pub fn tasks() -> Vec<Task<Broadcast>> {
         task!("renumber", ["order" = "fifo", "spread" = "retry", "variant" = "count-in-memory"], breaks "fifo"),
         task!("build-show", ["rule" = "show", "order" = "causal", "variant" = "none"], |world, step| {
             world.ids().any(|id| is_down(world, id)) => ("a member is down", "有成员宕机");
-            noted(step, |id, note| matches!(note, Note::Shown(it) if it.author != id))
+            shows_anothers_post(step)
                 => ("meanwhile, a member shows another's post", "此时有成员显示了别人的帖子");
         }),
     ]
@@ -78,4 +78,16 @@ fn all_orders_differ(world: &World<Broadcast>) -> bool {
     // A chat that is only behind another has the same order.
     let differ = |(one, other)| chat(world, one).iter().zip(chat(world, other)).any(|it| it.0 != it.1);
     [(P1, P2), (P1, P3), (P2, P3)].into_iter().all(differ)
+}
+
+fn posts_answer(step: &[Record<Broadcast>]) -> bool {
+    noted(step, |_, note| matches!(note, Note::Posted(it) if is_answer(it)))
+}
+
+fn shows_answer(step: &[Record<Broadcast>]) -> bool {
+    noted(step, |_, note| matches!(note, Note::Shown(it) if is_answer(it)))
+}
+
+fn shows_anothers_post(step: &[Record<Broadcast>]) -> bool {
+    noted(step, |id, note| matches!(note, Note::Shown(it) if it.author != id))
 }

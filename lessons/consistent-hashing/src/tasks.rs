@@ -169,7 +169,7 @@ fn places(world: &World<Ch>, keys: &[Key], lang: Lang) -> Option<String> {
 
 fn with_state(lang: Lang, en: &'static str, zh: &'static str, state: Option<String>) -> String {
     match state {
-        Some(state) => say!(lang, "{en} ({state})", "{zh}（{state}）"),
+        Some(state) => say!(lang, "{} ({state})", "{}（{state}）", lang.pick(en, zh)),
         None => lang.pick(en, zh).to_owned(),
     }
 }

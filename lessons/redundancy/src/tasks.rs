@@ -48,7 +48,7 @@ pub fn tasks() -> Vec<Task<Redundancy>> {
         task!("break-promotion", ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
         task!("break-ping", ["mode" = "standby", "variant" = "untested-standby", "nodes" = 2, "drill_s" = 10], |world, step| {
             milestone count(world, has_defect) > 0 => ("a module has a defect", "一个模块有故障");
-            noted(step, |_, note| matches!(note, Note::Passed(id) if has_defect(world, *id)))
+            passes_with_defect(world, step)
                 => ("it passes F's check as a spare", "它作为备机通过了 F 的检查");
         }),
         task!("break-version", ["mode" = "together", "variant" = "same-mistake", "nodes" = 3, "needed" = 2, "rooms" = 3],
@@ -151,4 +151,8 @@ fn sharing(world: &Plant, state: State) -> usize {
 /// Whether the active module sends heartbeats but no results.
 fn is_useless(world: &Plant, _: &Step) -> bool {
     has_failed(world) && count(world, is_active) > 0 && !can_serve(world)
+}
+
+fn passes_with_defect(world: &Plant, step: &Step) -> bool {
+    noted(step, |_, note| matches!(note, Note::Passed(id) if has_defect(world, *id)))
 }

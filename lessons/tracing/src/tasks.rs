@@ -34,7 +34,7 @@ pub fn tasks() -> Vec<Task<Tracing>> {
         }),
         task!("break-job", ["mode" = "follow", "variant" = "context-dropped"], breaks "one-trace"),
         task!("error-unseen", ["mode" = "sample", "variant" = "none", "percent" = 25], |world, step, it: Progress| {
-            milestone once noted(step, |_, note| matches!(note, Note::Began { context, .. } if !is_recorded(context)))
+            milestone once begins_unrecorded(step)
                 => ("F leaves an order unrecorded", "F 不记录某个订单");
             fails_unrecorded(step) => (
                 "such an order fails: {} failed, {} of them recorded", "这样的订单失败：已失败 {} 个，记录了 {} 个",
@@ -76,7 +76,7 @@ pub fn refutations() -> Vec<Refutation<Tracing>> {
         mistake!("longest-is-slowest", "order", [], |world, _| is_longest_span_misleading(world)),
         mistake!("time-is-enough", "two-orders", [], |world, _| has_two_traces_at_database(world)),
         mistake!("answered-is-over", "order", [], |world, step| {
-            wishes(world).is_empty() && noted(step, |_, note| matches!(note, Note::Ended { span } if span.kind == Kind::Consumer))
+            wishes(world).is_empty() && consumer_ends(step)
         }),
         mistake!("errors-are-there", "error-unseen", ["mode" = "sample"], solves "error-unseen"),
         mistake!("fits-is-right", "looks-right", ["mode" = "clocks"], solves "looks-right"),
@@ -170,4 +170,12 @@ fn is_longest_span_misleading(world: &World<Tracing>) -> bool {
 fn has_two_traces_at_database(world: &World<Tracing>) -> bool {
     let tasks = service(world, DATABASE).map_or(&[][..], |service| service.tasks.as_slice());
     tasks.iter().any(|task| task.span.context.trace != tasks[0].span.context.trace)
+}
+
+fn begins_unrecorded(step: &[Record<Tracing>]) -> bool {
+    noted(step, |_, note| matches!(note, Note::Began { context, .. } if !is_recorded(context)))
+}
+
+fn consumer_ends(step: &[Record<Tracing>]) -> bool {
+    noted(step, |_, note| matches!(note, Note::Ended { span } if span.kind == Kind::Consumer))
 }
