@@ -35,7 +35,7 @@ export default {
     assert.deepEqual(await failed(page), ['server']);
     assert.match(await role(page, 'reason').innerText(), /kept sending requests/);
     await part(page, 'balancer').press('Enter');
-    await isFocused(page, '#part-title');
+    await isFocused(page, '[name=checks]:checked');
     await page.locator('[name=checks]:checked').press('ArrowDown');
     await role(page, 'won').waitFor();
     await page.keyboard.press('Escape');
@@ -54,6 +54,7 @@ export default {
     await page.evaluate(() => (location.hash = '#/design?level=1'));
     await page.reload();
     await role(page, 'won').waitFor();
+    assert.equal(await role(page, 'undo').getAttribute('aria-disabled'), null, 'a reload keeps what can be undone');
 
     // A solution that is only looked at earns nothing.
     await page.evaluate(() => (location.hash = '#/lesson/design?show=task.level-2'));
@@ -76,6 +77,16 @@ export default {
     await page.locator('[data-role=cell][data-incident=server]').click();
     await role(page, 'to-verdict').click();
     await page.locator(`[data-role=run][data-digest="${cells[0].digest}"]`).waitFor();
+    // With the other server down too, the verdict is that of the reader's run.
+    await page.locator('.told').first().click();
+    await page.keyboard.press('k');
+    await page.locator('[data-pick=node-5]').press('Enter');
+    await role(page, 'verdict').getByText('你的运行：尚无结论').waitFor();
+    await role(page, 'to-verdict').click();
+    await role(page, 'verdict').getByText('你的运行：未通过').waitFor();
+    assert.equal(await page.locator('.nodes .node--down').count(), 1);
+    await role(page, 'watch-again').click();
+    await role(page, 'verdict').getByText('服务器：通过').waitFor();
     await page.goBack();
     await isFocused(page, '[data-role=watch]');
     assert.deepEqual(await failed(page), ['cache']);
@@ -118,10 +129,17 @@ export default {
   async 'the search makes the winning design lose an order, and leads to Raft'(visits) {
     const page = await opened(visits, `?level=open&${WINNING}`);
     assert.deepEqual(await failed(page), ['monitor', 'encore']);
+    assert.equal(await role(page, 'failed').innerText(), 'Failed: Monitor, Encore');
+    const coins = await page.locator('.part:not(.part--ghost) .coin').allTextContents();
+    assert.equal(coins.reduce((sum, coin) => sum + parseInt(coin), 0), 28);
     await role(page, 'break').click();
     await role(page, 'faults').locator('li').first().waitFor({ timeout: 200_000 });
     assert.equal(await role(page, 'last-words').getByRole('link').getAttribute('href'), '#/lesson/raft');
+    assert.doesNotMatch(await role(page, 'faults').innerText(), /\bD\d|\|/);
+    await page.locator('.part .tag', { hasText: 'fault 1' }).first().waitFor();
     await role(page, 'watch-find').click();
+    await role(page, 'account').waitFor();
+    await page.reload();
     await role(page, 'account').getByText(/never gets|has no copy/).first().waitFor();
   },
 };

@@ -1,6 +1,8 @@
 //! What the nodes of a run hold, read from outside: who is the primary, and what has become of the orders.
 
-use crate::protocol::{Database, Disk, Node, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users};
+use crate::protocol::{
+    Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
+};
 use engine::sim::{NodeId, World};
 
 pub type ShopWorld = World<Shop>;
@@ -78,10 +80,10 @@ pub fn served_percent(world: &ShopWorld) -> Option<u32> {
     (users.latest.count_ones() * 100).checked_div(users.ended.min(u64::BITS))
 }
 
-/// The requests that are still open, if they are more than two seconds bring. With retries a request ends up to ten
-/// seconds after it began, so [`served_percent`] shows an overload only that much later.
+/// The requests that are still open, if they are more than two seconds bring, or more wait than bounded queues would hold.
+/// With retries a request ends up to ten seconds after it began, so [`served_percent`] shows an overload that much later.
 pub fn backlog(world: &ShopWorld) -> Option<u32> {
-    Some(users(world)?.open.len() as u32).filter(|open| *open > 100)
+    Some(users(world)?.open.len() as u32).filter(|open| *open > 100 || waiting(world) > 20)
 }
 
 /// Whether the last 64 requests all failed.
@@ -95,4 +97,33 @@ pub fn followed(world: &ShopWorld) -> u32 {
         0 => world.protocol().followed,
         order => order,
     }
+}
+
+/// Once the shop has closed and every request has ended: the lower of the shares of pages and of orders that were served.
+pub fn final_percent(world: &ShopWorld) -> Option<u32> {
+    let disk = disk(world, USERS);
+    let users = users(world).filter(|users| disk.is_open == Some(false) && users.ended == disk.last)?;
+    let orders = disk.last / ORDER_EVERY;
+    let confirmed = disk.orders.count();
+    let of_pages = (users.served.checked_sub(confirmed)? * 100).checked_div(users.ended - orders)?;
+    Some(of_pages.min((confirmed * 100).checked_div(orders)?))
+}
+
+/// The zone of a node, 0 for A and 1 for B. With one zone, all that has a side is in A.
+pub fn zone_of(world: &ShopWorld, id: NodeId) -> Option<u16> {
+    let design = &world.protocol().design;
+    design.part(id).side().map(|side| side * u16::from(design.has_two_zones))
+}
+
+pub fn zone(world: &ShopWorld, zone: u16) -> Vec<NodeId> {
+    world.ids().filter(|id| zone_of(world, *id) == Some(zone)).collect()
+}
+
+/// Whether a node is in a zone whose links to all other nodes are cut.
+pub fn is_offline(world: &ShopWorld, id: NodeId) -> bool {
+    let Some(own) = zone_of(world, id) else { return false };
+    let is_inside = |id| zone_of(world, id) == Some(own);
+    world
+        .ids()
+        .all(|from| world.ids().all(|to| is_inside(from) == is_inside(to) || world.network().cut(from, to).is_some()))
 }

@@ -11,9 +11,9 @@ use crate::DesignLesson as This;
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::protocol::{BALANCER, PRIMARY, PROVIDER, Part, STANDBY, Shop, USERS};
 use engine::checks::Watch;
-use engine::i18n::{Lang, say};
+use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId};
-use kit::scene::{Chart, Lamp, NodeKind, Pictogram, SceneSet, Tint, Zone};
+use kit::scene::{Chart, Lamp, NodeKind, Pictogram, Site, Tint, Zone};
 use kit::session::{Lesson, Params, Past, Picture, Sampling};
 
 pub const WARNING: Tint = Tint(1);
@@ -43,7 +43,7 @@ impl Picture for This {
     const SAMPLING: Option<Sampling<Shop>> = Some(chart::SAMPLING);
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
-        zones::zones(&Self::protocol(params).design)
+        zones::zones(&Self::protocol(params))
     }
     fn kind(world: &ShopWorld, id: NodeId, lang: Lang) -> NodeKind {
         let (pictogram, en, zh) = match world.protocol().design.part(id) {
@@ -82,24 +82,32 @@ impl Picture for This {
     /// The lamps read the disks of the users and of the provider, so they cannot tell once a disk has lost data.
     fn lamps(world: &ShopWorld, _: &[Watch<Shop>], lang: Lang) -> Vec<Lamp> {
         let is_known = world.last_data_loss().is_none();
-        let serves = |percent| percent >= TARGET_PERCENT && books::backlog(world).is_none();
+        let in_all = books::final_percent(world);
+        let serves = |percent| percent >= TARGET_PERCENT && (in_all.is_some() || books::backlog(world).is_none());
+        let is_paid = in_all.is_none() || books::confirmed(world).is_within(books::charged(world));
         vec![
-            Lamp::new(lang.pick("served", "服务正常"), books::served_percent(world).map(serves)),
+            Lamp::new(lang.pick("served", "服务正常"), in_all.or(books::served_percent(world)).map(serves)),
             Lamp::new(lang.pick("orders kept", "订单都在"), is_known.then(|| books::lost(world).count() == 0)),
             Lamp::new(
                 lang.pick("charged once", "只扣一次款"),
-                is_known.then(|| books::charged_twice(world).count() == 0),
+                is_known.then(|| is_paid && books::charged_twice(world).count() == 0),
             ),
         ]
     }
-    fn sets(world: &ShopWorld, lang: Lang) -> Vec<SceneSet> {
-        let design = &world.protocol().design;
-        let zone = |(side, letter, tint)| SceneSet {
-            nodes: design.nodes(|part| part.side() == Some(side)),
-            tint,
-            label: say!(lang, "zone {letter}", "可用区 {letter}"),
+    /// A single zone is drawn only while it is offline.
+    fn sites(world: &ShopWorld, lang: Lang) -> Vec<Site> {
+        let site = |zone| {
+            let nodes = books::zone(world, zone);
+            let is_offline = books::is_offline(world, *nodes.first()?);
+            let label = match (zone, is_offline) {
+                (0, false) => lang.pick("Zone A", "可用区 A"),
+                (0, true) => lang.pick("Zone A: offline", "可用区 A：掉线"),
+                (_, false) => lang.pick("Zone B", "可用区 B"),
+                (_, true) => lang.pick("Zone B: offline", "可用区 B：掉线"),
+            };
+            (is_offline || world.protocol().design.has_two_zones).then(|| Site::new(label, nodes, is_offline))
         };
-        [(0, 'A', ORDER), (1, 'B', SERVER)].into_iter().filter(|_| design.has_two_zones).map(zone).collect()
+        (0..2).filter_map(site).collect()
     }
     fn chart(_: &ShopWorld, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
         Some(chart::chart(past, lang))

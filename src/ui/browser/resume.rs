@@ -34,7 +34,8 @@ fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-fn storage() -> Option<Storage> {
+/// The storage of this browser tab.
+pub(in crate::ui) fn storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok().flatten()
 }
 

@@ -4,9 +4,11 @@ use super::hosted::{Host, Hosting};
 use super::view_data::keep;
 use super::{LessonPage, Msg};
 use crate::i18n::{Lang, Text};
-use crate::session::Status;
+use crate::session::script::Script;
+use crate::session::{Advance, Session, Status};
 use crate::sim::{Micros, NodeId, digest_hex};
 use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::focus::{bring, find};
 use crate::ui::model::act::Act;
 
 use crate::ui::widgets::icons::{Sign, icon};
@@ -22,7 +24,7 @@ const NEAR: Micros = Micros::from_ms(250);
 const HURRY: Micros = Micros::from_ms(25);
 
 /// One sentence of an account.
-pub(in crate::ui) struct Told {
+pub(in crate::ui) struct Comment {
     /// How many steps are behind once it has happened.
     pub step: u32,
     pub at: Micros,
@@ -34,28 +36,54 @@ pub(in crate::ui) struct Told {
 pub(in crate::ui) type Overview = Callback<(Lang, Micros, Callback<Micros>), Html>;
 
 /// What there is to say of a run, which stands at its end.
-pub(in crate::ui) struct Script {
+pub(in crate::ui) struct Commentary {
     pub heading: Text,
     /// The step from which it is played.
     pub start: u32,
-    pub sentences: Vec<Told>,
+    pub sentences: Vec<Comment>,
     /// How to read the stage.
     pub legend: Text,
     /// It takes the place of the strip.
     pub overview: Option<Overview>,
+    /// Told whenever that changes.
+    pub on_standing: Callback<Standing>,
+}
+
+/// Whose run is on the stage.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::ui) enum Standing {
+    /// The one that the commentary is of.
+    Original,
+    /// It has acts of the reader.
+    Own,
+    /// The same, at rest at this step, and no earlier than the original's end. So it can be judged.
+    OwnEnded(u32),
 }
 
 struct Watching {
+    commentary: Commentary,
+    /// The acts of the original run, and the time of its end.
     script: Script,
-    /// The step and the time of the run's end, once the page has begun.
-    end: Cell<Option<(u32, Micros)>>,
+    end: Micros,
+    has_begun: Cell<bool>,
+    standing: Cell<Standing>,
+    /// How many sentences have happened.
+    told: Cell<usize>,
     /// Whether play stops at the last sentence.
     stops: Cell<bool>,
 }
 
 impl Host {
-    pub(in crate::ui) fn watching(script: Script) -> Self {
-        Self(Rc::new(Watching { script, end: Cell::new(None), stops: Cell::new(false) }))
+    pub(in crate::ui) fn watching(commentary: Commentary, run: &dyn Session) -> Self {
+        Self(Rc::new(Watching {
+            commentary,
+            script: run.script(),
+            end: run.status().now,
+            has_begun: Cell::new(false),
+            standing: Cell::new(Standing::Original),
+            told: Cell::new(0),
+            stops: Cell::new(false),
+        }))
     }
 }
 
@@ -67,7 +95,6 @@ fn is_original(page: &LessonPage) -> bool {
 impl Watching {
     fn begin(&self, page: &mut LessonPage, ctx: &Context<LessonPage>) {
         page.refresh();
-        self.end.set(page.data.status.as_ref().map(|status| (status.step, status.now)));
         page.modes.watch();
         page.panes.inside = false;
         (page.story_state.questions, page.story_state.stops) = (false, false);
@@ -77,18 +104,46 @@ impl Watching {
 
     fn play_from_start(&self, page: &mut LessonPage, ctx: &Context<LessonPage>) {
         page.handle(ctx, Msg::Act(Act::Branch(0)));
-        page.handle(ctx, Msg::Act(Act::Seek(self.script.start)));
+        page.handle(ctx, Msg::Act(Act::Seek(self.commentary.start)));
         self.stops.set(true);
         if !page.playback.still {
             page.play();
         }
     }
 
+    fn is_early(&self, page: &LessonPage) -> bool {
+        page.run.as_ref().is_some_and(|run| run.borrow().status().now < self.end)
+    }
+
+    fn standing(&self, page: &LessonPage) -> Option<Standing> {
+        let run = page.run.as_ref()?.borrow();
+        Some(if self.script.0.starts_with(&run.script().0) {
+            Standing::Original
+        } else if self.is_early(page) || page.is_playing() {
+            Standing::Own
+        } else {
+            Standing::OwnEnded(run.status().step)
+        })
+    }
+
+    /// The reader's own run is played to the time at which the original was judged.
+    fn go_to_verdict(&self, page: &mut LessonPage, ctx: &Context<LessonPage>) -> bool {
+        let Some(run) = page.run.clone().filter(|_| self.standing.get() != Standing::Original) else {
+            page.handle(ctx, Msg::Act(Act::Branch(0)));
+            return page.handle(ctx, Msg::Act(Act::SeekTime(self.end)));
+        };
+        if run.borrow_mut().advance(self.end, u32::MAX) == Advance::Limit {
+            page.tell_end(Advance::Limit);
+        }
+        let now = run.borrow().status().now;
+        page.handle(ctx, Msg::Act(Act::SeekTime(now)))
+    }
+
     /// A request can wait for seconds, which at reading speed would be half a minute.
     fn hurry(&self, page: &LessonPage) -> Option<()> {
         let mut run = page.run.as_ref().filter(|_| page.playback.is_reading && page.is_playing())?.borrow_mut();
-        let (now, sentences) = (run.status().now, &self.script.sentences);
-        let is_far = |told: &Told| told.at + NEAR < now || now + NEAR < told.at;
+        let (now, sentences) = (run.status().now, &self.commentary.sentences);
+        let is_far = |told: &Comment| told.at + NEAR < now || now + NEAR < told.at;
         while sentences.iter().all(is_far) && run.shortest_way().is_none() && run.status().next_at? < now + HURRY {
             run.step().then_some(())?;
         }
@@ -97,15 +152,19 @@ impl Watching {
 
     fn pin(&self, page: &mut LessonPage) {
         let step = page.data.status.as_ref().map_or(0, |status| status.step);
-        let past = self.script.sentences.iter().take_while(|told| told.step <= step);
+        let past = self.commentary.sentences.iter().take_while(|told| told.step <= step);
         let marks = Marks { pins: past.map(|told| Some(told.node)).collect(), ..(*page.free.marks).clone() };
+        let told = marks.pins.len();
+        if self.told.replace(told) != told {
+            find(&format!("[data-role=account] > :nth-child({})", told.max(1))).as_ref().map(bring);
+        }
         keep(&mut page.free.marks, marks);
     }
 
     fn account(&self, page: &LessonPage, status: &Status) -> Html {
-        let (lang, sentences) = (page.lang(), &self.script.sentences);
+        let (lang, sentences) = (page.lang(), &self.commentary.sentences);
         let latest = sentences.iter().rposition(|told| told.step <= status.step);
-        let sentence = |(place, told): (usize, &Told)| {
+        let sentence = |(place, told): (usize, &Comment)| {
             let (step, class) = (told.step, classes!("told", (Some(place) > latest).then_some("told--ahead")));
             html! {
                 <li>
@@ -119,25 +178,22 @@ impl Watching {
         };
         html! {
             <>
-                <h2>{ self.script.heading.get(lang).to_owned() }</h2>
+                <h2>{ self.commentary.heading.get(lang).to_owned() }</h2>
                 <ol data-role="account">{ for sentences.iter().enumerate().map(sentence) }</ol>
-                <p class="quiet">{ self.script.legend.get(lang).to_owned() }</p>
+                <p class="quiet">{ self.commentary.legend.get(lang).to_owned() }</p>
             </>
         }
     }
 
     fn buttons(&self, page: &LessonPage) -> Html {
-        let (lang, act, end) = (page.lang(), &page.links.act, self.end.get().unwrap_or_default().1);
-        let to_end = {
-            let act = act.clone();
-            move |_| [Act::Branch(0), Act::SeekTime(end)].into_iter().for_each(|one| act.emit(one))
-        };
+        let lang = page.lang();
+        let act = &page.links.act;
         html! {
             <div class="watching__buttons">
                 <button type="button" class="btn" data-role="watch-again" onclick={act.reform(|_| Act::Replay)}>
                     { icon(Sign::Restart) }{ lang.pick("Watch again", "再看一遍") }
                 </button>
-                <button type="button" class="btn" data-role="to-verdict" onclick={to_end}>
+                <button type="button" class="btn" data-role="to-verdict" onclick={act.reform(|_| Act::SeekTime(Micros::END))}>
                     { icon(Sign::Next) }{ lang.pick("To the verdict", "跳到结局") }
                 </button>
                 <button type="button" class="btn btn--icon" aria-label={page.prefs.strings().share}
@@ -149,9 +205,10 @@ impl Watching {
 
 impl Hosting for Watching {
     fn update(&self, page: &mut LessonPage, ctx: &Context<LessonPage>, msg: Msg) -> bool {
-        if self.end.get().is_none() {
+        if !self.has_begun.replace(true) {
             self.begin(page, ctx);
         }
+        let was_early = self.is_early(page);
         let is_told = self.stops.get() && is_original(page);
         let mut has_changed = match msg {
             Msg::Act(Act::Presenter | Act::Quiz | Act::Continue | Act::StoryBack) => return false,
@@ -159,13 +216,14 @@ impl Hosting for Watching {
                 self.play_from_start(page, ctx);
                 true
             }
+            Msg::Act(Act::SeekTime(Micros::END)) => self.go_to_verdict(page, ctx),
             Msg::Frame(_) if is_told => {
                 self.hurry(page);
                 page.handle(ctx, msg)
             }
             _ => page.handle(ctx, msg),
         };
-        let last = self.script.sentences.last().map_or(u32::MAX, |told| told.step);
+        let last = self.commentary.sentences.last().map_or(u32::MAX, |told| told.step);
         if self.stops.get()
             && is_original(page)
             && page.run.as_ref().is_some_and(|run| run.borrow().status().step >= last)
@@ -176,16 +234,23 @@ impl Hosting for Watching {
         if is_original(page) && page.free.report.is_none() {
             self.pin(page);
         }
+        if was_early && !self.is_early(page) && page.is_playing() {
+            has_changed |= page.handle(ctx, Msg::Act(Act::SeekTime(self.end)));
+        }
+        let standing = self.standing(page).unwrap_or(Standing::Original);
+        if self.standing.replace(standing) != standing {
+            self.commentary.on_standing.emit(standing);
+        }
         has_changed
     }
 
     fn view(&self, page: &LessonPage, ctx: &Context<LessonPage>) -> Html {
-        let (Some((_, end)), Some(status)) = (self.end.get(), &page.data.status) else {
+        let (true, Some(status)) = (self.has_begun.get(), &page.data.status) else {
             ctx.link().send_message(Msg::Here);
             return Html::default();
         };
         let (links, strings, is_original) = (&page.links, page.prefs.strings(), is_original(page));
-        let overview = self.script.overview.as_ref().filter(|_| is_original && status.now <= end);
+        let overview = self.commentary.overview.as_ref().filter(|_| is_original && status.now <= self.end);
         html! {
             <>
                 <div class="watching__column" tabindex="-1">

@@ -1,10 +1,10 @@
-//! What lies under the plates: zones, sets of nodes such as quorums, and the sides of a partition.
+//! What lies under the plates: zones, sites, sets of nodes such as quorums, and the sides of a partition.
 
 use super::layout::Layout;
 use super::room::{Room, Target};
 use super::staging::{Card, Staging};
-use super::svg::{Font, Svg, at, chip_width, corner, grown, holds, pair, tinted};
-use crate::scene::{Area, Point, SceneSet, round};
+use super::svg::{Font, Svg, at, chip_width, corner, grown, holds, joined, pair, tinted};
+use crate::scene::{Area, Point, SceneSet, Site, round};
 use engine::i18n::Lang;
 
 use engine::sim::NodeId;
@@ -18,6 +18,9 @@ pub fn draw(staging: &Staging, card: &Card, layout: &Layout, room: &mut Room, no
         svg.rect("zone", *area, 12.0);
         let begin = at(corner(*area).x + 10.0, corner(*area).y + 14.0);
         svg.words("zone__caption", begin, font, caption);
+    }
+    for site in &staging.sites {
+        site_box(&mut svg, site, layout);
     }
     room.read(&mut svg);
     let sets = || scene.sets.iter().enumerate().filter(|_| card.shows_sets());
@@ -35,6 +38,23 @@ pub fn draw(staging: &Staging, card: &Card, layout: &Layout, room: &mut Room, no
     // The sides lie under all else, but their verdicts give way to it.
     let sides = staging.partition.as_ref().map(|it| (it.draw)(it, staging, layout, (room, notes), lang));
     (sides.unwrap_or_default() + &svg.text).into()
+}
+
+/// A box round the nodes of a site, with a notch for each other node that stands there.
+fn site_box(svg: &mut Svg, site: &Site, layout: &Layout) {
+    let Some(plates) = site.nodes.iter().map(|id| layout.seat(*id).area).reduce(joined) else { return };
+    let mut area = grown(plates, 7.0);
+    area.at.y -= layout.letters / 2.0;
+    area.size.y += layout.letters;
+    svg.open(if site.is_offline { "site site--offline" } else { "site" });
+    svg.rect("site__box", area, 12.0);
+    for (id, seat) in (0..).map(NodeId).zip(&layout.seats) {
+        if !site.nodes.contains(&id) && holds(area, seat.area.at) {
+            svg.rect("set__gap", grown(seat.area, 10.0), 12.0);
+        }
+    }
+    svg.words("", at(corner(area).x + 10.0, corner(area).y + 11.0), Font::bold(layout.letters), site.label);
+    svg.close();
 }
 
 /// One see-through area round the members of a set, so that overlaps are seen.

@@ -38,7 +38,7 @@ pub use staging::{Card, Ending, Plate, Staging, Trail};
 pub use svg::{joined, segment, within};
 pub use traffic::Courier;
 
-use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, TimerArc};
+use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, Site, TimerArc};
 use engine::i18n::Lang;
 use engine::sim::{MessageId, Micros, NodeId};
 use labelling::Candidate;
@@ -236,6 +236,7 @@ impl Board {
             let pinned = |fact: &str| card.points_at(node.id, fact);
             let mut drawn = plate::draw(node, plate, seat, layout.letters, &pinned, showing);
             let mut class = plate::class(node, seat);
+            class += if Site::is_dark(&staging.sites, node.id) { " node--offline" } else { "" };
             class += if card.actor == Some(node.id) { " node--actor" } else { "" };
             let is_spare = match card.pins.is_empty() {
                 true => seat.aside && is_small,

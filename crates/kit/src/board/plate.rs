@@ -17,6 +17,9 @@ const BAR_MIN: f64 = 24.0;
 /// How wide a tab may be on a narrower plate without a zone.
 const TAB_MAX: f64 = 130.0;
 
+/// The room of one brick of a pile. The style sheet has the same for the dashes of `.pile`.
+const BRICK: Point = Point { x: 16.0, y: 9.0 };
+
 /// A node as SVG, and where its parts are.
 #[derive(Default)]
 pub struct Drawn {
@@ -97,6 +100,7 @@ pub fn draw(
         return pen.drawn;
     }
     pen.drawn.svg.rect("node__shape", seat.area, 11.0);
+    pen.pile(plate.facts.iter().map(|fact| f64::from(fact.pile)).sum());
     if node.glance.crowned && node.vital != Vital::Down {
         pen.head();
     }
@@ -129,6 +133,19 @@ impl Pen<'_> {
         match self.seat.large {
             true => 16.0,
             false => padding(self.seat.area.size.x),
+        }
+    }
+
+    /// Rows of bricks behind the words, until the plate is full.
+    fn pile(&mut self, mut bricks: f64) {
+        let plate = self.seat.area;
+        let in_row = f64::from(((plate.size.x - 8.0) / BRICK.x) as u8);
+        let mut begin = at(plate.at.x - in_row * BRICK.x / 2.0 + 1.0, corner(plate).y + plate.size.y - 7.0);
+        while bricks > 0.0 && begin.y > corner(plate).y + 6.0 {
+            let end = at(begin.x + bricks.min(in_row) * BRICK.x - 1.0, begin.y);
+            self.drawn.svg.path("pile", &segment(begin, end));
+            bricks -= in_row;
+            begin.y -= BRICK.y;
         }
     }
 

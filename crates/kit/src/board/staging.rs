@@ -2,7 +2,7 @@
 
 use super::history::History;
 use super::partition::Partition;
-use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Subject, Way, Zone};
+use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Site, Subject, Way, Zone};
 use engine::sim::{LossReason, MessageId, NodeId, RecordId};
 
 /// A scene with all that a lesson says about it.
@@ -22,6 +22,8 @@ pub struct Staging {
     pub partition: Option<Partition>,
     /// The lesson's zones. Without any, the places of the scene are stretched.
     pub zones: Vec<Zone>,
+    /// The lesson's sites.
+    pub sites: Vec<Site>,
     /// The lamps above the nodes.
     pub lamps: Vec<Lamp>,
     /// The nodes that partitions are made of.

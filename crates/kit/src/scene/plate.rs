@@ -97,17 +97,24 @@ pub struct Fact {
     pub value: Vec<Piece>,
     /// Whether it is on disk. Other facts vanish while the node is down.
     pub durable: bool,
+    /// See [`Fact::piled`].
+    pub(crate) pile: u16,
 }
 
 impl Fact {
     /// A fact in memory.
     pub fn new(id: &'static str, label: &'static str, value: Vec<Piece>) -> Self {
-        Self { id, label, value, durable: false }
+        Self { id, label, value, durable: false, pile: 0 }
     }
 
     /// A fact in memory whose value is a few words.
     pub fn words(id: &'static str, label: &'static str, words: impl Into<String>) -> Self {
         Self::new(id, label, vec![Piece::Words(words.into())])
+    }
+
+    /// The same fact, about a queue of this length. Its plate fills from below, with a brick for each that waits.
+    pub fn piled(self, waiting: usize) -> Self {
+        Self { pile: u16::try_from(waiting).unwrap_or(u16::MAX), ..self }
     }
 
     /// The same fact, on disk.

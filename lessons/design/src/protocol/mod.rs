@@ -27,7 +27,8 @@ mod backup;
 mod balancer;
 mod cache;
 mod database;
-mod design;
+#[doc(hidden)]
+pub(crate) mod design;
 mod message;
 mod monitor;
 mod orders;

@@ -1,15 +1,20 @@
-//! What happens to the request that a cell names, in at most four sentences. Each tells of one event of the run.
+//! What happens to the request that a cell names, from the fault to the result. Each sentence tells of one event.
 
+mod choice;
+mod faults;
 mod words;
 
-use super::{Cell, Reason, Trial};
+pub use faults::Fault;
+
+use super::{Cell, Trial};
 use crate::books::{self, ShopWorld};
 use crate::properties::Records;
-use crate::protocol::{BALANCER, Call, Message, Note, Part, STANDBY, USERS};
+use crate::protocol::{BALANCER, Call, Message, Note, PRIMARY, Part, STANDBY, USERS};
 use engine::i18n::{Lang, Text};
-use engine::sim::{Input, LossReason, MessageId, Micros, NodeFault, NodeId, What};
+use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, What};
 
-const SENTENCES_MAX: usize = 4;
+/// A database with so many queries is not keeping up.
+const QUERIES_MANY: usize = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sentence {
@@ -25,7 +30,7 @@ pub struct Sentence {
 pub struct Account {
     /// "order 35".
     pub request: Option<Text>,
-    /// How many steps are behind just before the request is first sent.
+    /// How many steps are behind just before the first sentence, or before the request is first sent if that is sooner.
     pub start: u32,
     pub sentences: Vec<Sentence>,
 }
@@ -39,12 +44,41 @@ enum Event {
     Lost(Message, NodeId, NodeId, bool),
     /// A database has committed the order, and whether the standby had it then.
     Commit(Option<bool>),
-    /// The request has ended with this attempt: whether it was served, and whether it had timed out.
-    End(Call, bool, bool),
+    /// The request has ended with this attempt.
+    End {
+        call: Call,
+        is_served: bool,
+        has_timed_out: bool,
+    },
+    /// The primary gets into this state.
+    Strain(Strain),
+    /// Another request has failed, and this share of the latest ones was served.
+    Served {
+        percent: u32,
+    },
     Note(Note),
 }
 
-struct Told {
+/// What keeps a running primary from its work. No note tells of these, so they are read from its state.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Strain {
+    NoLease,
+    WaitsForStandby,
+    Busy,
+}
+
+fn strain(world: &ShopWorld, primary: NodeId) -> Option<Strain> {
+    let database = books::database(world, primary)?;
+    if primary == PRIMARY && !books::serves(world, primary) {
+        Some(Strain::NoLease)
+    } else if database.is_stalled(world.now()) {
+        Some(Strain::WaitsForStandby)
+    } else {
+        (database.work.len() >= QUERIES_MANY).then_some(Strain::Busy)
+    }
+}
+
+struct Occurrence {
     step: u32,
     at: Micros,
     node: NodeId,
@@ -57,14 +91,15 @@ struct Witness {
     request: u32,
     start: u32,
     in_flight: Vec<(MessageId, Message)>,
-    all: Vec<Told>,
+    strain: Option<Strain>,
+    all: Vec<Occurrence>,
 }
 
 impl Witness {
     fn observe(&mut self, world: &ShopWorld, records: Records) {
         for record in records {
             let event = match &record.what {
-                What::Input { input, .. } if words::is_told(input) => Event::Fault((**input).clone()),
+                What::Input { input, .. } if faults::is_told(input) => Event::Fault((**input).clone()),
                 What::Sent { message, from, payload, .. } => {
                     let Some(call) = payload.call().filter(|call| call.request == self.request) else { continue };
                     self.in_flight.push((*message, (**payload).clone()));
@@ -92,13 +127,23 @@ impl Witness {
                 Event::Fault(Input::Partition(groups)) => place_of_partition(world, groups),
                 _ => record.node().unwrap_or(BALANCER),
             };
-            self.all.push(Told { step: record.step + 1, at: record.at, node, event });
+            self.all.push(Occurrence { step: record.step + 1, at: record.at, node, event });
+        }
+        let node = books::acting_primary(world);
+        let before = core::mem::replace(&mut self.strain, strain(world, node));
+        if let Some(strain) = self.strain.filter(|_| self.strain != before) {
+            self.all.push(Occurrence { step: world.steps(), at: world.now(), node, event: Event::Strain(strain) });
         }
     }
 
     fn event(&self, world: &ShopWorld, records: Records, node: NodeId, note: Note) -> Option<Event> {
         let request = match note {
-            Note::Promotes | Note::TakesOver | Note::Deletes { .. } | Note::Restores { .. } => self.request,
+            Note::Ended { call, is_served: false } if call.request != self.request => {
+                return Some(Event::Served { percent: books::served_percent(world)? });
+            }
+            Note::GoesAlone | Note::Promotes | Note::TakesOver | Note::Deletes { .. } | Note::Restores { .. } => {
+                self.request
+            }
             Note::Ended { call, .. } | Note::NoServer { call } | Note::Fails { call, .. } => call.request,
             Note::Queues { call, .. } | Note::Refuses { call, .. } => call.request,
             Note::Defers { order } | Note::Commits { order } => order,
@@ -111,74 +156,12 @@ impl Witness {
                 Event::Commit(has_standby.then(|| books::disk(world, STANDBY).orders.contains(order)))
             }
             Note::Ended { call, is_served } => {
-                Event::End(call, is_served, kit::noted(records, |_, note| matches!(note, Note::TimedOut { .. })))
+                let has_timed_out = kit::noted(records, |_, note| matches!(note, Note::TimedOut { .. }));
+                Event::End { call, is_served, has_timed_out }
             }
             _ => Event::Note(note),
         })
     }
-
-    /// The place of the last such event before a place.
-    fn last(&self, before: usize, is: fn(&Event) -> bool) -> Option<usize> {
-        self.all[..before].iter().rposition(|told| is(&told.event))
-    }
-
-    fn first(&self, is: fn(&Event) -> bool) -> Option<usize> {
-        self.all.iter().position(|told| is(&told.event))
-    }
-
-    /// The events that show a reason, the most telling first.
-    fn choose(&self, reason: Option<Reason>) -> Vec<Option<usize>> {
-        let (all, end) = (self.all.len(), self.first(|it| matches!(it, Event::End(..))));
-        let ended = end.unwrap_or(all);
-        let fault = |before: Option<usize>| {
-            self.last(before.unwrap_or(all), |it| matches!(it, Event::Fault(it) if it.is_fault()))
-        };
-        let commit = self.last(ended, |it| matches!(it, Event::Commit(_)));
-        let charge = self.first(|it| matches!(it, Event::Note(Note::Charges { .. })));
-        match reason {
-            Some(Reason::Deleted) => {
-                let deletion = self.first(|it| matches!(it, Event::Note(Note::Deletes { .. })));
-                vec![deletion, end, self.last(all, |it| matches!(it, Event::Note(Note::Restores { .. }))), commit]
-            }
-            Some(Reason::SplitBrain | Reason::NotCopied) => {
-                let takeover = self.first(|it| matches!(it, Event::Note(Note::TakesOver)));
-                let disk = self.first(|it| matches!(it, Event::Fault(Input::Node(_, NodeFault::Disk(_)))));
-                vec![takeover, end, commit, fault(takeover), disk]
-            }
-            Some(Reason::ChargedTwice) => {
-                let again = self.first(|it| matches!(it, Event::Note(Note::ChargesAgain { .. })));
-                let before = again.unwrap_or(all);
-                let repeat = self.last(before, |it| matches!(it, Event::Retry(_) | Event::Note(Note::Defers { .. })));
-                let loss = self.last(before, |it| matches!(it, Event::Lost(..))).filter(|loss| Some(*loss) > charge);
-                vec![again, charge, repeat, loss, fault(again)]
-            }
-            Some(Reason::NotCharged) => {
-                vec![end, self.first(|it| matches!(it, Event::Note(Note::Defers { .. }))), fault(None), commit]
-            }
-            Some(reason) => {
-                let trouble = self.last(ended, is_trouble);
-                let cure = self.last(ended, |it| matches!(it, Event::Fault(_))).filter(|_| reason == Reason::Storm);
-                let retry = self.last(ended, |it| matches!(it, Event::Retry(_)));
-                // An overloaded shop fails with or without the fault.
-                let cause = fault(trouble.or(end)).filter(|_| reason != Reason::Overloaded);
-                vec![end, trouble, cure.or(cause), retry]
-            }
-            None => {
-                let defers = self.first(|it| matches!(it, Event::Note(Note::Defers { .. })));
-                let deletion = self.first(|it| matches!(it, Event::Note(Note::Deletes { .. })));
-                vec![end, fault(end).or(deletion), self.last(ended, is_trouble), defers, commit, charge]
-            }
-        }
-    }
-}
-
-fn is_trouble(event: &Event) -> bool {
-    use Note::{Fails, NoServer, Queues, Refuses};
-    matches!(
-        event,
-        Event::Lost(Message::Ask(..) | Message::Answer(..), ..)
-            | Event::Note(NoServer { .. } | Queues { .. } | Refuses { .. } | Fails { .. })
-    )
 }
 
 /// A database in the first group, or else its first node.
@@ -197,13 +180,14 @@ impl Trial {
             witness.observe(world, records);
             true
         });
-        let chosen: Vec<usize> = witness.choose(cell.reason).into_iter().flatten().take(SENTENCES_MAX).collect();
-        let sentence = |(_, told): (usize, &Told)| {
+        let chosen = witness.choose(cell.reason);
+        let start = chosen.iter().map(|place| witness.all[*place].step - 1).fold(witness.start, u32::min);
+        let sentence = |(_, told): (usize, &Occurrence)| {
             let [en, zh] = Lang::ALL.map(|lang| words::sentence(&world, request, told, lang));
             Sentence { step: told.step, at: told.at, node: told.node, words: Text::made(en, zh) }
         };
         let sentences = witness.all.iter().enumerate().filter(|(place, _)| chosen.contains(place)).map(sentence);
         let [en, zh] = Lang::ALL.map(|lang| crate::words::request_name(request, lang));
-        Account { request: Some(Text::made(en, zh)), start: witness.start, sentences: sentences.collect() }
+        Account { request: Some(Text::made(en, zh)), start, sentences: sentences.collect() }
     }
 }

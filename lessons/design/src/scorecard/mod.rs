@@ -13,7 +13,8 @@ mod reason;
 mod runs;
 mod trouble;
 
-pub use account::{Account, Sentence};
+pub use crate::protocol::design::Part as ShopPart;
+pub use account::{Account, Fault, Sentence};
 pub use address::Address;
 pub use cell::{Cell, SAMPLE_EVERY, Sample};
 pub use choices::{Choice, Choices, Need};

@@ -15,6 +15,10 @@ fn trouble(id: &'static str, label: &'static str, count: u32) -> Fact {
     Fact::new(id, label, vec![piece(count.to_string())])
 }
 
+fn queue(waiting: usize, lang: Lang) -> Fact {
+    trouble("queue", lang.pick("queue", "排队"), waiting as u32).piled(waiting)
+}
+
 pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (design, node) = (&world.protocol().design, world.node(id));
     let orders = |label| Fact::words("orders", label, books::disk(world, id).orders.count().to_string()).on_disk();
@@ -46,6 +50,9 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         (Part::Backup, _) => _ = facts.show_as("orders", orders(lang.pick("orders", "订单"))),
         _ => {}
     }
+    if books::is_offline(world, id) {
+        facts.role(lang.pick("offline", "掉线")).crowned(false).tint(Tint::NEUTRAL);
+    }
 }
 
 fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
@@ -53,15 +60,21 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     if lost > 0 {
         facts.show_as("lost", trouble("lost", lang.pick("lost orders", "丢失的订单"), lost).on_disk());
     }
-    if let Some(open) = books::backlog(world).filter(|_| !books::serves_nobody(world)) {
+    let in_all = books::final_percent(world);
+    if let Some(open) = books::backlog(world).filter(|_| in_all.is_none() && !books::serves_nobody(world)) {
         facts.show_as("backlog", trouble("waiting", lang.pick("waiting", "在等答复"), open));
     }
-    let served = match books::served_percent(world) {
+    let served = match in_all.or(books::served_percent(world)) {
         None => Piece::Words(NOBODY.to_owned()),
         Some(percent @ TARGET_PERCENT..) => Piece::Good(format!("{percent} %")),
         Some(percent) => Piece::Bad(format!("{percent} %")),
     };
-    facts.show_as("served", Fact::new("served", lang.pick("served lately", "近期得到服务"), vec![served]));
+    let label = if in_all.is_some() {
+        lang.pick("final score", "最终服务率")
+    } else {
+        lang.pick("served lately", "近期得到服务")
+    };
+    facts.show_as("served", Fact::new("served", label, vec![served]));
     facts.inspect(|| {
         let open = books::users(world).map_or(0, |users| users.open.len());
         [row("open", open.to_string(), false), row("confirmed", books::confirmed(world).count().to_string(), true)]
@@ -86,8 +99,8 @@ fn server(world: &ShopWorld, id: NodeId, server: &Server, lang: Lang, facts: &mu
     } else if books::acting_primary(world) != PRIMARY {
         facts.role(say!(lang, "uses {}", "使用 {}", name(shop, disk.primary())));
     }
+    facts.show_as("queue", queue(server.queue.len(), lang));
     facts.tint(SERVER).show(Fact::new("workers", lang.pick("workers", "工作线程"), vec![Piece::Dots(dots)]));
-    facts.show_as("queue", trouble("queue", lang.pick("queue", "排队"), server.queue.len() as u32));
     facts.inspect(|| {
         [row("busy", server.workers.len().to_string(), false), row("deferred", disk.orders.count().to_string(), true)]
     });
@@ -102,6 +115,9 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             (true, true) => lang.pick("old primary", "旧主库"),
             (true, false) if running.is_some() && !serves && !disk.is_promoted => lang.pick("no lease", "没有租约"),
             (true, false) if running.is_some_and(|it| it.is_alone) => lang.pick("primary, alone", "主库，独自提交"),
+            (true, false) if running.is_some_and(|it| it.is_stalled(world.now())) => {
+                lang.pick("waits for D2", "等待 D2")
+            }
             (true, false) => lang.pick("primary", "主库"),
             (false, true) => lang.pick("new primary", "新主库"),
             (false, false) => lang.pick("standby", "备库"),
@@ -121,7 +137,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
     // It comes last, so that a plate of one row shows it only at a card. The first piece of work is being done.
     if let Some(it) = running {
-        facts.show(trouble("queue", lang.pick("queue", "排队"), it.work.len().saturating_sub(1) as u32));
+        facts.show(queue(it.work.len().saturating_sub(1), lang));
     }
     facts.inspect(|| {
         let waiting = running.map_or(0, |it| it.work.len());

@@ -2,7 +2,8 @@
 
 use crate::known::{KNOWN, design};
 use engine::i18n::Lang;
-use kit::session::{HuntAsk, HuntEnd};
+use engine::sim::Micros;
+use kit::session::{HuntAsk, HuntEnd, Session};
 use lesson_design::scorecard::{Incident, Reason, SEED, Trial};
 use lesson_design::{ENTRY, OPENING};
 
@@ -25,10 +26,8 @@ fn each_known_answer_is_told_as_recorded() {
         let (design, trial) = (design(level, changes), Trial::of(design(level, changes), incident, SEED));
         let cell = trial.cell();
         let account = trial.account(&cell);
-        assert!((2..=4).contains(&account.sentences.len()), "{account:?}");
-        assert!(
-            account.sentences.is_sorted_by_key(|it| it.step) && account.start < account.sentences.last().unwrap().step
-        );
+        assert!((2..=6).contains(&account.sentences.len()), "{account:?}");
+        assert!(account.sentences.is_sorted_by_key(|it| it.step) && account.start < account.sentences[0].step);
         told += &format!("{}: {}\n", incident.id(), design.words(" ")).replace(" \n", "\n");
         for lang in Lang::ALL {
             told += &format!("  {}\n", cell.explanation(design, lang).unwrap_or("passes".to_owned()));
@@ -55,5 +54,38 @@ fn the_search_makes_the_winning_design_lose_an_order() {
     let cell = trial.cell();
     println!("run {}: {} acts: {:?}", report.runs, find.acts, trial.account(&cell));
     assert!(cell.lost > 0 && matches!(cell.reason, Some(Reason::NotCopied | Reason::SplitBrain)), "{:?}", cell.reason);
+    let told = trial.account(&cell).sentences;
+    let faults = trial.faults(&|part, _| format!("{part:?}"));
+    assert!(!faults.is_empty() && faults.iter().all(|fault| told.iter().any(|it| it.at == fault.at)), "{told:?}");
     assert_eq!(trial.session(&OPENING, cell.request).unwrap().digest(), found.digest());
+}
+
+fn is_red(run: &dyn Session) -> bool {
+    run.staging(Micros::ZERO, None, Lang::En).lamps.iter().any(|lamp| lamp.is_lit == Some(false))
+}
+
+#[test]
+fn a_run_ends_red_if_it_failed_and_so_does_its_account() {
+    for (level, changes, _, incident, ..) in KNOWN {
+        let trial = Trial::of(design(level, changes), incident, SEED);
+        let cell = trial.cell();
+        let mut run = trial.session(&OPENING, cell.request).unwrap();
+        assert_eq!(is_red(&*run), cell.reason.is_some(), "{level} {changes} {incident:?}");
+        if cell.reason.is_some() {
+            run.seek(trial.account(&cell).sentences.last().unwrap().step);
+            assert!(is_red(&*run), "{level} {changes} {incident:?}");
+        }
+    }
+}
+
+#[test]
+fn an_offline_zone_is_a_dark_box_with_no_rift_and_no_crown() {
+    let mut run = Trial::of(design(7, ""), Incident::Zone, SEED).session(&OPENING, None).unwrap();
+    for (second, offline) in [(1, [false, false]), (5, [false, true]), (20, [true, false])] {
+        run.seek_time(Micros::from_s(second));
+        let staging = run.staging(Micros::ZERO, None, Lang::En);
+        assert_eq!(Vec::from_iter(staging.sites.iter().map(|site| site.is_offline)), offline);
+        assert!(staging.partition.is_none());
+        assert_eq!(staging.scene.nodes.iter().filter(|node| node.glance.crowned).count(), 1);
+    }
 }

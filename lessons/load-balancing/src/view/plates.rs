@@ -5,13 +5,11 @@ use crate::parts::{Site, backend, next_pair};
 use crate::protocol::{Backend, Balancer, Balancing, Check, ERRORS_MAX, Node, Policy, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
-use kit::scene::{Cell, Dot, Fact, Form, Piece, Spot, Zone};
+use kit::scene::{Cell, Fact, Form, Piece, Spot, Zone};
 use kit::{NOBODY, number};
 
 /// Up to this many servers, their plates have room for long labels.
 const FEW: u16 = 6;
-/// A longer queue has no room as dots.
-const DOTS_MAX: usize = 6;
 /// How many of its latest choices a balancer shows.
 const CHOICES: usize = 5;
 
@@ -107,14 +105,12 @@ fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
     let total = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
     let share = format!("{}%", (it.picked * 100 + total / 2) / total.max(1));
     facts.push(Fact::words("share", lang.pick("share", "份额"), share));
-    let dot = Dot { of: it.id, tint: LOAD, filled: true };
     let queue = match server.queue.len() {
         0 => Piece::Words(say!(lang, "empty", "空")),
         len if len >= world.protocol().queue.into() => Piece::Bad(say!(lang, "full", "已满")),
-        len @ ..=DOTS_MAX => Piece::Dots(vec![dot; len]),
         len => Piece::Words(len.to_string()),
     };
-    facts.push(Fact::new("queue", lang.pick("queue", "队列"), vec![queue]));
+    facts.push(Fact::new("queue", lang.pick("queue", "队列"), vec![queue]).piled(server.queue.len()));
     facts
 }
 

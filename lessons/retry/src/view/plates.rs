@@ -194,7 +194,7 @@ fn load(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
         _ => Piece::Good(say!(lang, "in time", "及时")),
     };
     vec![
-        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), queue),
+        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), queue).piled(waiting),
         Fact::new("goodput", lang.pick("answers", "答复"), vec![answers]),
     ]
 }

@@ -96,7 +96,7 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
     }
     let count = |is: fn(&Stage) -> bool| service.tasks.iter().filter(|task| is(&task.stage)).count();
     let waiting = count(|stage| *stage == Stage::Waiting);
-    let queue = Fact::words("queue", "", say!(lang, "{waiting} in queue", "{waiting} 个在排队"));
+    let queue = Fact::words("queue", "", say!(lang, "{waiting} in queue", "{waiting} 个在排队")).piled(waiting);
     let trace = Fact::new(
         "trace",
         "",

@@ -52,6 +52,6 @@ impl Drafts {
     pub fn open(&self, asked: Asked) -> Address {
         let level = asked.level.or_else(|| Some(self.all().next()?.0)).unwrap_or(Level::FIRST);
         let choices = asked.choices.unwrap_or_else(|| self.of(level));
-        Address { level, choices, cell: asked.cell, is_watched: asked.is_watched && asked.cell.is_some() }
+        Address { level, choices, cell: asked.cell, is_watched: asked.is_watched }
     }
 }

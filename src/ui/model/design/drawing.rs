@@ -26,24 +26,25 @@ pub fn is_tall(level: Level) -> bool {
     Choice::Standby.level() <= level.number()
 }
 
-/// Row by row. In the levels with sides, each part has its own column.
+/// Row by row. In the levels with sides, each part has its own column. Servers keep that order in every level.
 pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
     use Part::*;
     let rows: &[(f64, &[Part])] = match (is_tall(level), has_sides(level)) {
         (false, _) => &[
             (14.0, &[Users, Balancer]),
-            (49.0, &[Server(1), Server(2), Server(3), Server(4)]),
+            (49.0, &[Server(3), Server(2), Server(1), Server(4)]),
             (85.0, &[Cache(1), Cache(2), Database, Provider]),
         ],
         (true, false) => &[
             (10.0, &[Users, Balancer, Provider]),
-            (38.0, &[Server(1), Server(2), Server(3), Server(4)]),
+            (38.0, &[Server(3), Server(2), Server(1), Server(4)]),
             (67.0, &[Cache(1), Cache(2), Database, Standby]),
             (90.0, &[Backup, Monitor]),
         ],
         (true, true) => &[
             (9.0, &[Users, Balancer, Provider]),
-            (23.0, &[ZoneB]),
+            // Until it is bought, zone A takes the whole width.
+            (if ZoneB.is_in(choices) { 23.0 } else { 91.0 }, &[ZoneB]),
             (42.0, &[Server(3), Server(2), Server(1), Server(4)]),
             (69.0, &[Cache(1), Database, Standby, Cache(2)]),
             (91.0, &[Backup, Monitor]),

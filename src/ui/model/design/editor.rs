@@ -45,10 +45,11 @@ pub struct Editor {
     pub level: Level,
     pub choices: Choices,
     /// The design that came with a link.
-    foreign: Option<Choices>,
+    pub foreign: Option<Choices>,
     /// The cell that the reader opened since the last change.
     pub pressed: Option<Incident>,
-    undone: Vec<Choices>,
+    /// The designs that *Undo* goes back to, the oldest first.
+    pub undone: Vec<Choices>,
     /// The latest result of each incident. After a change, the old ones stay until they are replaced.
     cells: Vec<Option<Tested>>,
     /// The last whole scorecard before this design.

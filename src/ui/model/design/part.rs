@@ -1,9 +1,10 @@
 //! The parts of the drawing: what each lets the learner choose, and what buying or removing it does.
 
-use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need};
+use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need, ShopPart};
+use serde::{Deserialize, Serialize};
 
 /// Servers and caches are counted from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Part {
     Users,
     Balancer,
@@ -15,6 +16,22 @@ pub enum Part {
     Monitor,
     Backup,
     ZoneB,
+}
+
+impl From<ShopPart> for Part {
+    fn from(part: ShopPart) -> Self {
+        match part {
+            ShopPart::Users => Self::Users,
+            ShopPart::Balancer => Self::Balancer,
+            ShopPart::Provider => Self::Provider,
+            ShopPart::Database(0) => Self::Database,
+            ShopPart::Database(_) => Self::Standby,
+            ShopPart::Server(place) => Self::Server(place as u8 + 1),
+            ShopPart::Cache(place) => Self::Cache(place as u8 + 1),
+            ShopPart::Monitor => Self::Monitor,
+            ShopPart::Backup => Self::Backup,
+        }
+    }
 }
 
 impl Part {
@@ -67,7 +84,7 @@ impl Part {
         choice.values().filter(move |value| self.existence().is_none_or(|it| it.0 != choice || *value >= it.1))
     }
 
-    /// The coins that are spent on it. What all servers share is only on the bill, so that equal servers look equal.
+    /// The coins that are spent on it. What all servers share has a coin of its own, so that equal servers cost the same.
     pub fn price(self, choices: Choices) -> u8 {
         let own = |choice| choices.price(choice);
         match self {

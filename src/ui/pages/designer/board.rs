@@ -73,7 +73,7 @@ impl Controller {
         match failure(&open).or_else(|| editor.level.incidents().iter().find_map(failure)) {
             Some((reason, incident)) => match reason.cure(editor.choices) {
                 cure if incident == Incident::Encore && cure.choice == Choice::Standby => Hint::Impossible,
-                cure => Hint::Part(Part::hinted(cure)),
+                cure => Hint::Cure(cure),
             },
             None if editor.level.affords(editor.choices) => Hint::Nothing,
             None => Hint::Bill,
@@ -99,6 +99,7 @@ impl Controller {
                 <svg class="wires" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
                     { for wires(&all, choices).iter().map(wire) }
                 </svg>
+                <p class="drawing__keys">{ lang.pick("Arrow keys move between the parts.", "用方向键在部件之间移动。") }</p>
                 <div>{ group(None) }</div>
                 if has_sides(level) {
                     <div role="group" aria-label={zone_name(0)}>{ group(Some(0)) }</div>
@@ -112,29 +113,43 @@ impl Controller {
     fn regions(&self, first: String) -> Html {
         let (lang, has_zones) = (self.prefs.lang(), Part::ZoneB.is_in(self.editor.choices));
         let incident = self.editor.open_cell();
+        let is_shown = self.search.found().is_none();
         let tag = |nth| {
-            matches!(incident, Incident::Zone | Incident::Encore)
+            (is_shown && matches!(incident, Incident::Zone | Incident::Encore))
                 .then(|| html! { <span class="tag">{ words::fault(incident, nth, lang) }</span> })
         };
         html! {
             <div aria-hidden="true">
                 <div class="region"><b>{ first }</b>{ tag(1) }</div>
                 if has_zones { <div class="region region--b">{ tag(0) }</div> }
-                if incident == Incident::Split { <div class="rift-line"><span class="tag">{ words::fault(incident, 0, lang) }</span></div> }
+                if is_shown && incident == Incident::Split { <div class="rift-line"><span class="tag">{ words::fault(incident, 0, lang) }</span></div> }
             </div>
         }
     }
 
+    /// The tag of a part: the numbers of the faults that the search found, or else what the open incident does to it.
+    fn fault_at(&self, part: Part) -> Option<String> {
+        let lang = self.prefs.lang();
+        let Some(find) = self.search.found() else {
+            let incident = self.editor.open_cell();
+            return part.is_struck_by(incident).then(|| words::fault(incident, 0, lang).to_owned());
+        };
+        let own = (1..).zip(&find.faults).filter(|(_, fault)| fault.parts.contains(&part));
+        let numbers = Vec::from_iter(own.map(|(number, _): (u32, _)| number.to_string())).join(lang.pick(", ", "、"));
+        (!numbers.is_empty()).then(|| say!(lang, "fault {numbers}", "故障 {numbers}"))
+    }
+
     fn plate(&self, ctx: &Context<Self>, Plate { part, is_ghost, x, y }: Plate) -> Html {
         let (lang, editor) = (self.prefs.lang(), &self.editor);
-        let is_struck = !is_ghost && part.is_struck_by(editor.open_cell());
+        let fault = self.fault_at(part).filter(|_| !is_ghost);
         let class = classes!(
             "part",
             icons::tint(part),
             is_ghost.then_some("part--ghost"),
-            is_struck.then_some("part--struck"),
+            fault.is_some().then_some("part--struck"),
             (part == Part::ZoneB).then_some("part--zone"),
-            (self.has_hint && self.hinted() == Hint::Part(part)).then_some("part--hinted")
+            (self.has_hint && matches!(self.hinted(), Hint::Cure(cure) if Part::hinted(cure) == part))
+                .then_some("part--hinted")
         );
         let is_untouched = editor.level == Level::FIRST && editor.choices == Choices::default() && !editor.can_undo();
         let tip = match part {
@@ -150,7 +165,7 @@ impl Controller {
                 aria-disabled={(is_ghost && part.bought(editor.choices).is_err()).then_some("true")}
                 onclick={ctx.link().callback(move |_| Msg::Press(part))}>
                 { if is_ghost { self.ghost(part) } else { self.bought(part) } }
-                if is_struck { <span class="tag">{ words::fault(editor.open_cell(), 0, lang) }</span> }
+                if let Some(fault) = fault { <span class="tag">{ fault }</span> }
                 if let Some(tip) = tip.filter(|_| is_untouched && self.part.is_none()) { <span class="tip" aria-hidden="true">{ tip }</span> }
             </button>
         }
@@ -183,14 +198,17 @@ impl Controller {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
         let (settings, price) = (part.settings(level), part.price(choices));
         let setting = |choice: &Choice| {
-            // "On" and "off" mean nothing without the name.
-            let is_flag = matches!(&*choice.param().word(choices.get(*choice).into()), "on" | "off");
+            let shared = Some(choices.price(*choice)).filter(|price| *price > 0 && part == Part::Server(1));
             html! {
-                <span class={classes!("part__choice", is_flag.then_some("part__choice--flag"))}>
+                <span class="part__choice">
                     <span>{ " " }{ words::short_name(*choice, lang) }{ " " }</span>
                     <b>{ words::value(*choice, choices.get(*choice), lang) }</b>
                     if choice.level() == level.number() && level != Level::FIRST { { new_mark(lang) } }
-                    { icon(Sign::Unfold) }
+                    if let Some(price) = shared {
+                        <span class="part__shared" title={lang.pick("Paid once, for all servers", "只付一次，所有服务器通用")}>{ coin(price, lang) }</span>
+                    } else {
+                        { icon(Sign::Unfold) }
+                    }
                 </span>
             }
         };

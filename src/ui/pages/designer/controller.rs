@@ -1,15 +1,19 @@
 //! The state of the page. It keeps the address, the drafts and the thread in step with the editor.
 
+use super::kept;
 use super::search::Search;
 use super::watch::Watched;
 use super::work::{News, Order};
 use crate::i18n::Text;
 use crate::lessons::design::scorecard::{Address, Choices, Incident, Level};
 use crate::session::TaskView;
+use crate::ui::browser::animation::is_medium;
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::{bring, focus_on, is_on_page};
 use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::browser::{enrolment, keyboard, site_url, storage};
 use crate::ui::lab::thread::Thread;
+use crate::ui::lesson_page::watching::Standing;
 use crate::ui::model::design::asked::Asked;
 use crate::ui::model::design::drafts::Drafts;
 use crate::ui::model::design::editor::{Editor, Tested};
@@ -19,6 +23,8 @@ use crate::ui::site::progress::{keep_solved, solved_before};
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
+
+const OPEN_CELL: &str = ".score--open > button";
 
 /// What is open over the page.
 #[derive(Clone, Copy, PartialEq)]
@@ -42,7 +48,10 @@ pub enum Msg {
     Fold(bool),
     Undo,
     Hint,
+    /// Shows a dialog once its styles are there.
+    Fetch(Overlay),
     Show(Option<Overlay>),
+    Standing(Standing),
     Watch(Incident),
     Back,
     Escape,
@@ -71,6 +80,7 @@ pub struct Controller {
     pub has_thread_failed: bool,
     /// Whether the browser has refused to keep something.
     pub is_unkept: bool,
+    on_standing: Callback<Standing>,
     thread: Option<Thread>,
     is_thread_busy: bool,
     /// The win that was last handed to the thread.
@@ -174,6 +184,7 @@ impl Component for Controller {
             search: Search::Idle,
             has_thread_failed: false,
             is_unkept: false,
+            on_standing: ctx.link().callback(Msg::Standing),
             thread: None,
             is_thread_busy: false,
             submitted: None,
@@ -201,10 +212,17 @@ impl Component for Controller {
             Msg::Open(incident) if self.watched.is_some() => self.watch(incident, false),
             Msg::Open(incident) => {
                 (self.editor.pressed, self.is_unfolded, self.has_hint) = (Some(incident), true, false);
+                self.focus = Some(OPEN_CELL.to_owned());
                 replace_address(self.editor.address());
             }
             Msg::Fold(is_folded) => self.is_unfolded = !is_folded,
             Msg::Hint => (self.has_hint, self.is_unfolded) = (!self.has_hint, false),
+            Msg::Fetch(overlay) => ctx.link().send_future(async move {
+                // Without its styles, the dialog still works.
+                let _ = Chunk::Tools.fetch().await;
+                Msg::Show(Some(overlay))
+            }),
+            Msg::Standing(standing) => self.watched.iter_mut().for_each(|watched| watched.set_standing(standing)),
             Msg::Show(overlay) => self.overlay = overlay,
             Msg::Watch(incident) => self.watch(incident, true),
             Msg::Back => self.back(),
@@ -250,13 +268,24 @@ impl Controller {
             self.editor = Editor::new(address, own.contains(&address.choices));
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
             self.focus = Some(".designer h1".to_owned());
+        } else if was_watched.is_some() && is_medium("(max-width: 900px)") {
+            // Here the scorecard would cover the design.
+            self.is_unfolded = false;
+            self.focus = Some(OPEN_CELL.to_owned());
         } else if let Some(incident) = was_watched {
             self.focus = Some(format!("[data-role={}]", if incident.is_some() { "watch" } else { "watch-find" }));
         }
+        if !self.editor.can_undo() {
+            self.editor.undone = kept::undo(&self.editor);
+        }
         self.editor.pressed = address.cell;
         replace_address(address);
-        if let Some(incident) = address.cell.filter(|_| address.is_watched) {
-            self.put_on_stage(Watched::of_cell(&self.editor, incident));
+        if address.is_watched {
+            let on_standing = self.on_standing.clone();
+            self.put_on_stage(match address.cell {
+                Some(incident) => Watched::of_cell(&self.editor, incident, on_standing),
+                None => kept::find(&self.editor).and_then(|link| Watched::of_link(&link, on_standing)),
+            });
             self.focus = Some("[data-role=back]".to_owned());
         }
         self.has_come_from_design = false;
@@ -273,6 +302,7 @@ impl Controller {
             drafts.keep(self.editor.level, self.editor.choices);
             self.is_unkept |= !storage::set(&drafts_key(), &drafts.0);
         }
+        kept::keep_undo(&self.editor);
         (self.has_hint, self.search) = (false, Search::Idle);
         replace_address(self.editor.address());
         if self.part.is_some_and(|part| !part.is_in(self.editor.choices)) {
@@ -287,7 +317,8 @@ impl Controller {
         // A new part with several modes shows them at once, or the learner would not know of them.
         let opens = is_in && self.part != Some(part) || !is_in && matches!(part, Part::Standby | Part::Backup);
         (self.part, self.is_unfolded) = (opens.then_some(part), false);
-        self.focus = Some(if opens { "#part-title".to_owned() } else { super::board::selector(part) });
+        let first = if part.settings(self.editor.level).is_empty() { "#part-title" } else { ".settings :checked" };
+        self.focus = Some(if opens { first.to_owned() } else { super::board::selector(part) });
     }
 
     /// Gives the focus back to the part, or to the drawing if the part is gone.
@@ -305,7 +336,7 @@ impl Controller {
             self.leave_design();
         }
         replace_address(Address { is_watched: true, ..self.editor.address() });
-        self.put_on_stage(Watched::of_cell(&self.editor, incident));
+        self.put_on_stage(Watched::of_cell(&self.editor, incident, self.on_standing.clone()));
     }
 
     fn put_on_stage(&mut self, watched: Option<Watched>) {
@@ -314,9 +345,10 @@ impl Controller {
 
     fn watch_find(&mut self) {
         if let Search::Found(find) = &self.search {
-            self.put_on_stage(Watched::of_link(&find.link));
+            kept::keep_find(&self.editor, &find.link);
+            self.put_on_stage(Watched::of_link(&find.link, self.on_standing.clone()));
             self.leave_design();
-            // A reload shows the design. The run has a link of its own, under *Share*.
+            // Elsewhere this address shows the design. The run has a link of its own, under *Share*.
             replace_address(Address { cell: None, is_watched: true, ..self.editor.address() });
         }
     }

@@ -4,11 +4,14 @@ mod board;
 mod chart;
 mod controller;
 mod icons;
+mod kept;
 mod scorecard;
 mod search;
+mod search_panel;
 mod settings;
 mod view;
 mod watch;
+mod watch_view;
 mod words;
 mod work;
 

@@ -62,12 +62,10 @@ fn rule(holds: bool, words: String) -> Html {
 }
 
 /// The three rules, each with its figure.
-fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
+pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
     let (percent, Cell { lost, twice, unpaid, .. }) = (cell.served_percent(), cell);
-    let served = match cell.orders.percent() <= cell.pages.percent() {
-        true => say!(lang, "{percent} % of orders served", "{percent}% 的订单得到服务"),
-        false => say!(lang, "{percent} % of pages served", "{percent}% 的页面请求得到服务"),
-    };
+    let orders = say!(lang, "{} % of orders served", "{}% 的订单得到服务", cell.orders.percent());
+    let pages = say!(lang, "{} % of pages", "{}% 的页面请求", cell.pages.percent());
     let kept = match (lost, cell.is_primary_away) {
         (0, false) => say!(lang, "no confirmed order lost", "已确认的订单都在"),
         (0, true) => say!(lang, "the stored orders are out of reach", "已保存的订单无法访问"),
@@ -81,8 +79,9 @@ fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
     let was = before.map_or(0, Cell::served_percent);
     html! {
         <ul class="rules">
-            { rule(percent >= TARGET_PERCENT, served) }
-            <li class="rules__target">{ say!(lang, "needs {TARGET_PERCENT} %", "需要 {TARGET_PERCENT}%") }</li>
+            { rule(cell.orders.percent() >= TARGET_PERCENT, orders) }
+            { rule(cell.pages.percent() >= TARGET_PERCENT, pages) }
+            <li class="rules__target">{ say!(lang, "the lower one must reach {TARGET_PERCENT} %", "较低的一项须达到 {TARGET_PERCENT}%") }</li>
             <li class={classes!("meter", (percent < TARGET_PERCENT).then_some("meter--low"), (percent < was).then_some("meter--fallen"))} aria-hidden="true"
                 ~style={format!("--now: {percent}%; --was: {was}%; --target: {TARGET_PERCENT}%")} />
             { rule(*lost == 0 && !cell.is_primary_away, kept) }
@@ -95,6 +94,13 @@ impl Controller {
     pub(super) fn count(&self, lang: Lang) -> String {
         let (passed, all) = (self.editor.passed(), self.editor.level.incidents().len());
         say!(lang, "{passed} of {all} passed", "{all} 项中通过 {passed} 项")
+    }
+
+    /// Names the failed cells if there are several, since the open one can push the others out of sight.
+    fn failures(&self, lang: Lang) -> Option<String> {
+        let has_failed = |it: &&Incident| self.editor.latest(**it).is_some_and(|it| it.cell.reason.is_some());
+        let names = Vec::from_iter(self.editor.level.incidents().iter().filter(has_failed).map(|it| it.name(lang)));
+        (names.len() > 1).then(|| say!(lang, "Failed: {}", "未通过：{}", names.join(lang.pick(", ", "、"))))
     }
 
     /// The chart is shown here on a phone.
@@ -113,6 +119,7 @@ impl Controller {
                 <div class="scorecard__body">
                     { self.warnings(ctx) }
                     { self.outcome(ctx) }
+                    <p class="scorecard__failed" data-role="failed">{ self.failures(lang) }</p>
                     if editor.level == Level::OPEN { { self.search_panel(ctx) } }
                     { self.cells(ctx, Some(editor.open_cell())) }
                     <div class="scorecard__chart">{ chart }</div>
@@ -192,7 +199,7 @@ impl Controller {
                     { onward }{ icon(Sign::Onward) }
                 </a>
                 if editor.is_own() {
-                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Show(Some(Overlay::HandIn)))}>
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
                         { self.prefs.strings().more().hand_in_open }
                     </button>
                 }

@@ -1,13 +1,9 @@
 //! *Break my design*: the failure search on the learner's own shop.
 
-use super::controller::{Controller, Msg};
-use super::scorecard::{is_reachable, route_to};
 use super::work::{Find, News, Order, SEARCH_RUNS};
-use crate::i18n::{Lang, Text, say};
+use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::Choices;
-use crate::sim::Micros;
 use crate::ui::lab::thread::Thread;
-use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 pub enum Search {
@@ -43,8 +39,15 @@ impl Search {
         }
     }
 
+    pub fn found(&self) -> Option<&Find> {
+        match self {
+            Self::Found(find) => Some(find),
+            _ => None,
+        }
+    }
+
     /// How it stands, in words that change too seldom to flood a screen reader.
-    fn status(&self, lang: Lang) -> String {
+    pub fn status(&self, lang: Lang) -> String {
         let all = 2 * SEARCH_RUNS;
         match self {
             Self::Idle => String::new(),
@@ -73,55 +76,6 @@ impl Search {
                     "这 {count} 个故障让你的网店丢了一笔订单。搜索没有找到更少的办法。"
                 ),
             },
-        }
-    }
-}
-
-impl Controller {
-    pub(super) fn search_panel(&self, ctx: &Context<Self>) -> Html {
-        let (lang, search) = (self.prefs.lang(), &self.search);
-        let name = match search {
-            Search::Running { .. } => lang.pick("Stop the search", "停止搜索"),
-            _ => lang.pick("Break my design", "攻破我的设计"),
-        };
-        let raft = is_reachable("raft").then(|| route_to("raft").hash());
-        let fault = |(at, until, words): &(Micros, Option<Micros>, Text)| {
-            let when = match until {
-                Some(until) => say!(lang, "from {at} to {until}", "从 {at} 到 {until}"),
-                None => say!(lang, "from {at} on", "从 {at} 起"),
-            };
-            html! { <li>{ words.get(lang).to_owned() }{ " " }<small>{ when }</small></li> }
-        };
-        html! {
-            <section class="breaker" aria-label={lang.pick("Break my design", "攻破我的设计")}>
-                <button type="button" class="btn btn--primary" data-role="break" onclick={ctx.link().callback(|_| Msg::Search)}>
-                    { icon(Sign::Fault) }{ name }
-                </button>
-                if let Search::Running { runs, .. } = search {
-                    <progress max={(2 * SEARCH_RUNS).to_string()} value={runs.map(|runs| runs.to_string())}
-                        aria-label={lang.pick("Runs of the search", "搜索的运行次数")} />
-                }
-                <p role="status">{ search.status(lang) }</p>
-                if let Search::Found(find) = search {
-                    <ol data-role="faults">{ for find.faults.iter().map(fault) }</ol>
-                    <p class="quiet">{ lang.pick(
-                        "U is the users, B the balancer, P the provider, S a server, C a cache, D1 the first primary, D2 the standby, M the monitor and BK the backup.",
-                        "U 是用户，B 是均衡器，P 是支付方，S 是服务器，C 是缓存，D1 是原主库，D2 是备库，M 是监视器，BK 是备份。",
-                    ) }</p>
-                    <button type="button" class="btn" data-role="watch-find" onclick={ctx.link().callback(|_| Msg::WatchFind)}>
-                        { icon(Sign::Play) }{ lang.pick("Watch the order get lost", "看订单怎样丢失") }
-                    </button>
-                }
-                if matches!(search, Search::Found(_) | Search::Nothing) {
-                    <p data-role="last-words">
-                        { lang.pick(
-                            "With two copies, a shop that loses one must either stop or risk orders. With three copies and a majority, it need do neither. ",
-                            "只有两份副本时，失去一份，网店就只能停业，或者冒险丢单。有三份副本和多数派，就两样都不必。",
-                        ) }
-                        <a href={raft}>{ lang.pick("That is how Raft works.", "Raft 正是这样做的。") }</a>
-                    </p>
-                }
-            </section>
         }
     }
 }

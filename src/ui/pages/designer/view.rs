@@ -36,7 +36,7 @@ impl Controller {
             (_, Some(watched)) => ("lesson lesson--free watching", self.watch_view(ctx, watched)),
             _ => ("designer", self.editing(ctx)),
         };
-        let show = |overlay| ctx.link().callback(move |_: MouseEvent| Msg::Show(Some(overlay)));
+        let show = |overlay| ctx.link().callback(move |_: MouseEvent| Msg::Fetch(overlay));
         let more = html! {
             <>
                 <button type="button" class="btn btn--quiet" data-role="share" onclick={show(Overlay::Share)}>
@@ -49,10 +49,10 @@ impl Controller {
         };
         html! {
             <Shell {class} title={ABOUT.title.get(lang)} {picker} {more} course={course.map(AttrValue::from)}>
+                { content }
                 if self.problem.is_none() {
                     <nav class="levels levels--bar" aria-label={lang.pick("Levels", "关卡")}>{ self.levels(true) }</nav>
                 }
-                { content }
                 { self.overlay.map(|overlay| self.dialog(ctx, overlay)) }
             </Shell>
         }
@@ -177,7 +177,7 @@ impl Controller {
         let pip = |nth: u8| html! { <i class={(i16::from(nth) < left.unwrap_or(0)).then_some("purse__left")} /> };
         html! {
             <button type="button" class={classes!("purse", left.filter(|left| *left < 0).map(|_| "purse--over"))} data-role="purse"
-                aria-haspopup="dialog" onclick={ctx.link().callback(|_| Msg::Show(Some(Overlay::Bill)))}>
+                aria-haspopup="dialog" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::Bill))}>
                 if let Some((left, budget)) = left.zip(editor.level.budget()) {
                     <strong>{ words::left(left, lang) }</strong>
                     <span class="purse__pips" aria-hidden="true">{ for (0..budget).map(pip) }</span>
@@ -198,6 +198,11 @@ impl Controller {
             html! { <tr><th scope="row">{ name }</th><td>{ value }</td><td>{ choices.price(choice) }</td></tr> }
         };
         match overlay {
+            Overlay::HandIn if won_levels().is_empty() => html! {
+                <Dialog title={lang.pick("Hand in my levels", "提交已通过的关卡")} {on_close}>
+                    <p>{ lang.pick("You have not won a level yet. Win one, and you can hand it in here.", "你还没有通过任何一关。过关之后，就可以在这里提交。") }</p>
+                </Dialog>
+            },
             Overlay::HandIn => {
                 html! { <HandIn runs={kept_runs(DESIGN, &solved_before(DESIGN), is_level)} {on_close} /> }
             }

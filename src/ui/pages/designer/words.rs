@@ -1,13 +1,13 @@
 //! The page's texts on levels, incidents, parts and choices.
 
 use crate::i18n::{Lang, say};
-use crate::lessons::design::scorecard::{Choice, Choices, Incident, Level, Need};
+use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need};
 use crate::ui::model::design::part::Part;
 
 /// What *Hint* points at.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Hint {
-    Part(Part),
+    Cure(Cure),
     Bill,
     Nothing,
     Impossible,
@@ -49,8 +49,8 @@ pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
          "Every part runs, and the balancer reaches both sides. But the sides cannot talk to each other.",
          "所有部件都在运行，均衡器也联系得上两边，但两边互不相通。"],
         ["No design is safe from everything.", "没有哪个设计万无一失。",
-         "Here you have every part and no budget, and two more incidents. No design passes all ten.",
-         "这里有全部部件，不限预算，还多了两种事故。没有哪个设计能通过全部十项。"],
+         "Here you have every part and no budget, and two more incidents. No known design passes all ten.",
+         "这里有全部部件，不限预算，还多了两种事故。已知的设计都不能通过全部十项。"],
     ];
     let [title_en, title_zh, en, zh] = LEVELS[usize::from(level.number()) - 1];
     (lang.pick(title_en, title_zh), lang.pick(en, zh))
@@ -63,10 +63,9 @@ pub fn incident(incident: Incident, lang: Lang) -> &'static str {
         Incident::Loss => {
             ("For 16 s, one in ten of the users’ messages is lost.", "16 秒内，用户收发的消息每十条丢一条。")
         }
-        Incident::Provider => (
-            "For 18 s, each of its two steps is 2 s late, so a payment takes over 4 s.",
-            "18 秒内，它的两个步骤各晚 2 秒，一次支付要 4 秒多。",
-        ),
+        Incident::Provider => {
+            ("For 18 s, the provider takes over 4 s for each payment.", "18 秒内，支付方处理每次支付都要 4 秒多。")
+        }
         Incident::Cache => ("Every cache is down for 2 s, and restarts empty.", "所有缓存宕机 2 秒，重启后是空的。"),
         Incident::Database => ("The database that takes the orders crashes for good.", "接收订单的数据库永久宕机。"),
         Incident::Deletion => (
@@ -137,8 +136,8 @@ fn of_part(part: Part) -> [(&'static str, &'static str); 3] {
         Part::Database => [("Database", "数据库"), ("stores orders", "保存订单"),
             ("It stores the orders, and has every page that the cache lacks.", "它保存订单；缓存里没有的页面，也由它提供。")],
         Part::Standby => [("Standby", "备库"), ("copies the orders", "复制订单"),
-            ("A second database, which gets a copy of every change. It serves nobody until a monitor makes it the primary.",
-             "第二个数据库，会收到每一次改动的副本。监视器把它提升为主库之前，它不提供服务。")],
+            ("A second database of the same size and price, which gets a copy of every change. It serves nobody until a monitor makes it the primary.",
+             "第二个数据库，规格和价格相同，会收到每一次改动的副本。监视器把它提升为主库之前，它不提供服务。")],
         Part::Monitor => [("Monitor", "监视器"), ("promotes the standby", "提升备库"),
             ("When the primary falls silent, it makes the standby the new primary. That is called failover.",
              "主库没有音讯时，它把备库提升为新的主库。这叫作故障切换。")],
@@ -175,6 +174,15 @@ pub fn name(part: Part, choices: Choices, lang: Lang) -> String {
     }
 }
 
+/// The same within a sentence: "server 1", or "the standby".
+pub fn in_sentence(part: Part, choices: Choices, lang: Lang) -> String {
+    let name = name(part, choices, lang).to_lowercase();
+    match name.ends_with(|letter: char| letter.is_ascii_digit()) {
+        true => say!(lang, "{name}", "{name} "),
+        false => say!(lang, "the {name}", "{name}"),
+    }
+}
+
 pub fn removal(part: Part, lang: Lang) -> &'static str {
     match part {
         Part::Server(_) => lang.pick("Remove a server", "去掉一台服务器"),
@@ -201,9 +209,39 @@ pub fn needs(need: Need, lang: Lang) -> &'static str {
     }
 }
 
+/// A question that leads to a cure without naming it.
+#[rustfmt::skip]
+fn idea(cure: Cure) -> (&'static str, &'static str) {
+    match (cure.choice, cure.value) {
+        (Choice::Servers, _) => ("who else could do this server’s work?", "还有谁能分担这台服务器的工作？"),
+        (Choice::Checks, _) => ("how would anybody learn that a server cannot serve?", "怎样才能知道一台服务器已经无法服务？"),
+        (Choice::Retries, _) => ("would the same request succeed a little later?", "同一个请求，稍后再发会不会成功？"),
+        (Choice::Key, _) => ("how can a repeated payment be told from a new one?", "怎样分辨重复的扣款和新的扣款？"),
+        (Choice::Payment, _) => ("is it worth waiting for a call that keeps failing?", "一再失败的调用，还值得等吗？"),
+        (Choice::Fallback, _) => ("must an order be paid before it is confirmed?", "订单一定要先付款才能确认吗？"),
+        (Choice::Queue, _) => ("what good is an answer after its user has left?", "用户已经走了，答复还有什么用？"),
+        (Choice::Database, _) => ("which part do the workers wait for?", "工作线程都在等哪个部件？"),
+        (Choice::Caches, _) => ("what could spare the database the pages?", "什么能替数据库挡下页面请求？"),
+        (Choice::Standby, _) => ("where else is an order when it is confirmed, and how long may that take?", "订单确认时，别处有它的副本吗？为此可以等多久？"),
+        (Choice::Failover, _) => ("who decides that the copy takes over?", "由谁决定让副本接替？"),
+        (Choice::Backup, _) => ("which copy has the newest orders, and repeats no deletion?", "哪种副本既有最新的订单，又不会跟着删除？"),
+        (Choice::Zones, _) => ("what good is a spare in the same building?", "备用部件放在同一栋楼里，有什么用？"),
+        (Choice::Fencing, 0) => ("whose permission does the primary need?", "主库需要谁的许可？"),
+        (Choice::Fencing, _) => ("what stops a primary that nobody can reach?", "谁都联系不上的主库，靠什么停下？"),
+    }
+}
+
 pub fn hint(hint: Hint, lang: Lang) -> String {
     match hint {
-        Hint::Part(part) => say!(lang, "Hint: look at the part “{}”.", "提示：看看“{}”。", noun(part, lang)),
+        Hint::Cure(cure) => {
+            let part = noun(Part::hinted(cure), lang);
+            say!(
+                lang,
+                "Hint: {} Press “{part}” in the drawing.",
+                "提示：{}请按图中的“{part}”。",
+                pick(idea(cure), lang)
+            )
+        }
         Hint::Bill => say!(
             lang,
             "Hint: press the purse. Is there something that this shop can do without?",
@@ -275,7 +313,7 @@ fn of_choice(choice: Choice) -> &'static [(&'static str, &'static str)] {
             ("Up to five requests wait. Others are refused at once, so that no wait is long.", "最多五个请求排队，其余的立刻拒绝，所以谁都不会久等。")],
         Choice::Database => &[("size", "规格"), ("How fast is it?", "它有多快？"),
             ("25 queries a second.", "每秒 25 次查询。"),
-            ("83 queries a second. A standby is as large, and as dear.", "每秒 83 次查询。备库也是同样的规格和价格。")],
+            ("83 queries a second.", "每秒 83 次查询。")],
         Choice::Standby => &[("copy", "复制"), ("When does the primary confirm an order?", "主库什么时候确认订单？"),
             ("There is no standby.", "没有备库。"),
             ("At once. Copies follow every second.", "立即确认，副本每秒发送一次。"),

@@ -1,12 +1,14 @@
 //! What a thread does for the page: a cell, the proof of a win, or the search for a lost order.
 
-use crate::i18n::{Lang, Text};
-use crate::lessons::design::scorecard::{Cell, Choices, Incident, Level, SEED, Trial};
+use super::words;
+use crate::i18n::Text;
+use crate::lessons::design::scorecard::{Cell, Choices, Fault, Incident, Level, SEED, Trial};
 use crate::session::{HuntAsk, HuntEnd, HuntProgress};
 use crate::sim::{DiskFault, Micros};
 use crate::ui::browser::chunks::{self, Chunk};
 use crate::ui::lab::thread::{OF_DESIGNER, Thread, Word};
 use crate::ui::lab::worker::Post;
+use crate::ui::model::design::part::Part;
 use crate::ui::model::route::DESIGN;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -16,7 +18,6 @@ use yew::Callback;
 pub const SEARCH_RUNS: u32 = 100;
 /// The runs that are spent on leaving faults out.
 const SHRINK_RUNS: u32 = 300;
-const FAULTS_MAX: usize = 12;
 
 #[derive(Serialize, Deserialize)]
 pub enum Order {
@@ -27,12 +28,20 @@ pub enum Order {
     Search(Choices),
 }
 
+/// A [`Fault`], with the parts of the drawing.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct FoundFault {
+    pub at: Micros,
+    pub until: Option<Micros>,
+    pub parts: Vec<Part>,
+    pub words: Text,
+}
+
 /// A run that loses an order.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Find {
     pub link: String,
-    /// Each fault, with when it begins and ends.
-    pub faults: Vec<(Micros, Option<Micros>, Text)>,
+    pub faults: Vec<FoundFault>,
     /// Whether no run with sound disks was found.
     pub needs_bad_disk: bool,
 }
@@ -97,7 +106,13 @@ fn search(choices: Choices, needs_bad_disk: bool, tell: &dyn Fn(News)) -> Option
     let HuntEnd::Found(find) = report.end else { return None };
     let link = find.link?;
     let run = (lesson.open_link)(&link).ok()?;
-    let [en, zh] = Lang::ALL.map(|lang| run.faults(Micros::ZERO, FAULTS_MAX, lang));
-    let faults = en.into_iter().zip(zh).map(|(en, zh)| (en.at, en.until, Text::made(en.words, zh.words))).collect();
+    let drawn = |Fault { at, until, parts, words }| FoundFault {
+        at,
+        until,
+        words,
+        parts: parts.into_iter().map(Part::from).collect(),
+    };
+    let faults = Trial::of_run(&*run).faults(&|part, lang| words::in_sentence(part.into(), choices, lang));
+    let faults = faults.into_iter().map(drawn).collect();
     Some(Find { link, faults, needs_bad_disk })
 }

@@ -16,7 +16,7 @@ use super::service::Service;
 use super::spans::ReadSpans;
 use super::story::Script;
 use crate::scene::{
-    Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, Operation, Pictogram, SceneSet, Subject, Zone,
+    Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, Operation, Pictogram, SceneSet, Site, Subject, Zone,
 };
 use engine::checks::Watch;
 use engine::checks::linearizable::Judged;
@@ -200,6 +200,11 @@ pub trait Picture: Lesson {
     /// those of [`Claims::properties`], as they stand now.
     fn lamps(world: &World<Self::P>, properties: &[Watch<Self::P>], lang: Lang) -> Vec<Lamp> {
         let _ = (world, properties, lang);
+        Vec::new()
+    }
+    /// The sites in which nodes stand, such as data centres.
+    fn sites(world: &World<Self::P>, lang: Lang) -> Vec<Site> {
+        let _ = (world, lang);
         Vec::new()
     }
     /// The sets of nodes that the stage shows, such as quorums.

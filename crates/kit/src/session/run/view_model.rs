@@ -3,7 +3,7 @@
 use super::any_run::AnyRun;
 use super::link::queries;
 use crate::board::{Card, Ending, Partition, Plate, Side, Staging, Trail, sides};
-use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Subject, Vital, groups};
+use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Site, Subject, Vital, groups};
 use crate::session::api::session::Session;
 use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{Head, Plain};
@@ -79,6 +79,7 @@ impl AnyRun {
             periodic,
             delayed: Vec::new(),
             lamps: world.lamps(lang),
+            sites: world.sites(lang),
             zones,
             partition,
             history,
@@ -139,6 +140,11 @@ impl AnyRun {
     /// all the same, so it gets a sign.
     pub(super) fn partition(&self, scene: &mut Scene, servers: &[NodeId], lang: Lang) -> Option<Partition> {
         let sides = sides(scene, servers, &|from, to| self.state.world.network().cut(from, to).is_some())?;
+        // A dark site says more than a rift round it.
+        let sites = self.state.world.sites(lang);
+        if sides.iter().filter(|side| !Site::is_dark(&sites, side[0])).count() < 2 {
+            return None;
+        }
         let connected = groups(scene, servers);
         let parts = |nodes: &[NodeId]| connected.iter().filter(|group| nodes.contains(&group[0])).count();
         // A verdict is about nodes that reach one another.

@@ -3,7 +3,7 @@
 use super::monitored::Typed;
 use super::playground::{AnyPlayground, TypedPlayground};
 use super::trace::Trace;
-use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet};
+use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
 use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, Outlook, RequestChoice};
 use crate::session::lesson::logs::LogWords;
@@ -102,6 +102,7 @@ pub(crate) trait WorldView {
     fn lying(&self, lang: Lang) -> &'static str;
     fn inspect(&self, id: NodeId, lang: Lang) -> NodeView;
     fn sets(&self, lang: Lang) -> Vec<SceneSet>;
+    fn sites(&self, lang: Lang) -> Vec<Site>;
     fn lamps(&self, lang: Lang) -> Vec<Lamp>;
     fn backdrop_key(&self) -> u64;
     fn backdrop(&self, lang: Lang) -> Backdrop;
@@ -276,6 +277,10 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn sets(&self, lang: Lang) -> Vec<SceneSet> {
         L::sets(&self.world, lang)
+    }
+
+    fn sites(&self, lang: Lang) -> Vec<Site> {
+        L::sites(&self.world, lang)
     }
 
     fn lamps(&self, lang: Lang) -> Vec<Lamp> {

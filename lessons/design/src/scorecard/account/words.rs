@@ -1,23 +1,12 @@
 //! The sentences of an account.
 
-use super::{Event, Told};
+use super::{Event, Occurrence, Strain, faults};
 use crate::books::{self, ShopWorld};
-use crate::protocol::{Message, Note, Part, Shop, USERS, Wait, is_order};
+use crate::protocol::{Message, Note, Part, Shop, Wait, is_order};
 use crate::view::name;
 use crate::words::{request_name, wait_name};
 use engine::i18n::{Lang, say};
-use engine::sim::{DiskFault, Input, LinkChange, NodeFault, NodeId};
-
-/// Whether [`fault`] has words for it.
-pub fn is_told(input: &Input) -> bool {
-    use NodeFault::{Crash, Disk, Pause, Restart, Slow};
-    match input {
-        Input::Node(_, Slow(late)) => late.0 > 0,
-        Input::Node(_, Disk(fault)) => *fault == DiskFault::Lies,
-        Input::Link(_, LinkChange::Loss(ppm)) => *ppm > 0,
-        _ => matches!(input, Input::Node(_, Crash | Restart | Pause) | Input::Partition(_) | Input::Cut(..)),
-    }
-}
+use engine::sim::NodeId;
 
 /// "server S1", or "the balancer". In Chinese, one that ends in a name ends in a space too.
 fn title(shop: &Shop, id: NodeId, lang: Lang) -> String {
@@ -31,45 +20,6 @@ fn title(shop: &Shop, id: NodeId, lang: Lang) -> String {
         Part::Cache(_) => say!(lang, "cache {name}", "缓存 {name} "),
         Part::Monitor => say!(lang, "the monitor", "监视器"),
         Part::Backup => say!(lang, "the backup", "备份"),
-    }
-}
-
-fn fault(shop: &Shop, input: &Input, node: NodeId, lang: Lang) -> String {
-    let who = title(shop, node, lang);
-    let names =
-        |group: &Vec<NodeId>| Vec::from_iter(group.iter().map(|id| name(shop, *id))).join(lang.pick(", ", "、"));
-    match input {
-        Input::Node(_, NodeFault::Crash) => say!(lang, "{who} crashes.", "{who}宕机。"),
-        Input::Node(_, NodeFault::Pause) => say!(lang, "{who} freezes.", "{who}停顿。"),
-        Input::Node(_, NodeFault::Disk(_)) => {
-            say!(
-                lang,
-                "the disk of {who} begins to keep writes only until a crash.",
-                "{who}的磁盘出了问题：此后的写入一遇宕机就会丢失。"
-            )
-        }
-        Input::Node(_, NodeFault::Slow(late)) => {
-            let late = kit::session::short(*late);
-            say!(lang, "{who} begins to do everything {late} late.", "{who}开始每件事都晚 {late} 才做。")
-        }
-        Input::Link(_, LinkChange::Loss(ppm)) => {
-            say!(lang, "the network begins to lose {} % of messages.", "网络开始丢失 {}% 的消息。", ppm / 10_000)
-        }
-        Input::Cut(from, to) => {
-            let (from, to) = (title(shop, *from, lang), title(shop, *to, lang));
-            say!(lang, "messages no longer get from {from} to {to}.", "{from}发给{to}的消息不再能送达。")
-        }
-        Input::Partition(groups) => match &groups[..] {
-            [few, rest] if rest.contains(&USERS) => {
-                say!(lang, "these parts go offline: {}.", "这些部件掉线：{}。", names(few))
-            }
-            _ => {
-                let groups = Vec::from_iter(groups.iter().filter(|it| !it.is_empty()).map(names));
-                let groups = groups.join(lang.pick(") and (", "）与（"));
-                say!(lang, "the network splits between ({groups}).", "网络在（{groups}）之间断开。")
-            }
-        },
-        _ => say!(lang, "{who} is back, and no fault is left.", "{who}恢复，故障已经全部结束。"),
     }
 }
 
@@ -105,6 +55,7 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
             "{who} has no receipt for {it}. It confirms the order, and will ask the provider later.",
             "{who}没有拿到{it} 的回执。它先确认订单，稍后再请支付方扣款。"
         ),
+        Note::GoesAlone => say!(lang, "{who} stops waiting for its standby.", "{who}不再等待备库。"),
         Note::Charges { .. } => say!(lang, "the provider charges {it}.", "支付方为{it} 扣款。"),
         Note::ChargesAgain { .. } => say!(
             lang,
@@ -130,11 +81,11 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
     }
 }
 
-fn event(world: &ShopWorld, request: u32, told: &Told, lang: Lang) -> String {
+fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> String {
     let shop = world.protocol();
     let (it, who) = (request_name(request, lang), title(shop, told.node, lang));
     match &told.event {
-        Event::Fault(input) => fault(shop, input, told.node, lang),
+        Event::Fault(input) => faults::words(world, input, told.node, &|id| title(shop, id, lang), lang),
         Event::Note(own) => note(world, request, *own, &who, lang),
         Event::Retry(call) => say!(
             lang,
@@ -164,25 +115,59 @@ fn event(world: &ShopWorld, request: u32, told: &Told, lang: Lang) -> String {
             "{who} reports {it} as stored, although the standby has no copy.",
             "{who}报告{it} 已保存，可是备库还没有副本。"
         ),
-        Event::End(_, true, _) if is_order(request) => {
+        Event::End { is_served: true, .. } if is_order(request) => {
             say!(lang, "the user is told that {it} is confirmed.", "用户得知{it} 已确认。")
         }
-        Event::End(_, true, _) => say!(lang, "the user gets the page.", "用户收到页面。"),
-        Event::End(call, false, true) if call.attempt == 1 => {
-            say!(lang, "the user has no answer after 1.5 s, and gives up.", "用户等了 1.5 秒没有答复，只好放弃。")
+        Event::End { is_served: true, .. } => say!(lang, "the user gets the page.", "用户收到页面。"),
+        Event::End { call, has_timed_out, .. } => giving_up(call.attempt, *has_timed_out, lang),
+        Event::Strain(Strain::NoLease) => {
+            say!(
+                lang,
+                "the lease of {who} has run out, so it refuses all work.",
+                "{who}的租约到期，于是它拒绝一切请求。"
+            )
         }
-        Event::End(_, false, true) => say!(
+        Event::Strain(Strain::WaitsForStandby) => {
+            say!(
+                lang,
+                "{who} waits for its standby, and confirms no order meanwhile.",
+                "{who}在等备库，期间一笔订单也不确认。"
+            )
+        }
+        Event::Strain(Strain::Busy) => say!(lang, "queries begin to pile up at {who}.", "查询开始在{who}堆积。"),
+        Event::Served { percent } => {
+            say!(
+                lang,
+                "others fail too: {percent} % of the latest requests were served.",
+                "别的请求也在失败：最近的请求中，{percent}% 得到服务。"
+            )
+        }
+    }
+}
+
+fn giving_up(attempts: u8, has_timed_out: bool, lang: Lang) -> String {
+    let why = match has_timed_out {
+        true => lang.pick("has no answer after 1.5 s", "等了 1.5 秒没有答复"),
+        false => lang.pick("gets an error", "收到错误"),
+    };
+    match attempts {
+        1 => say!(lang, "the user {why}, and gives up.", "用户{why}，只好放弃。"),
+        _ => say!(
             lang,
-            "the user has no answer to that attempt after 1.5 s, and gives up for good.",
-            "这次尝试等了 1.5 秒没有答复，用户彻底放弃。"
+            "the user {why}. That was attempt {attempts}, and the last.",
+            "用户{why}。这已是第 {attempts} 次尝试，只好放弃。"
         ),
-        Event::End(_, false, false) => say!(lang, "the user gets an error, and gives up.", "用户收到错误，只好放弃。"),
     }
 }
 
 /// The world is that at the end of the run.
-pub fn sentence(world: &ShopWorld, request: u32, told: &Told, lang: Lang) -> String {
-    let mut words = event(world, request, told, lang).replace(" ，", "，").replace(" 。", "。");
+pub fn sentence(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> String {
+    tidied(&event(world, request, told, lang))
+}
+
+/// With a capital, and without the space that a name leaves before a Chinese mark.
+pub fn tidied(words: &str) -> String {
+    let mut words = words.replace(" 、", "、").replace(" ，", "，").replace(" 。", "。");
     if let Some(first) = words.get_mut(..1) {
         first.make_ascii_uppercase();
     }

@@ -1,0 +1,99 @@
+//! Which events of a run an account tells.
+
+use super::{Event, Strain, Witness};
+use crate::protocol::{Message, Note};
+use crate::scorecard::{Reason, TARGET_PERCENT};
+
+/// The account of a run that passed has at most so many sentences.
+const PASSED_MAX: usize = 4;
+/// An account ends once the share served is within so many points of its lowest.
+const NEAR_POINTS: u32 = 10;
+
+fn is_fault(event: &Event) -> bool {
+    matches!(event, Event::Fault(input) if input.is_fault())
+}
+
+fn is_trouble(event: &Event) -> bool {
+    use Note::{Fails, NoServer, Queues, Refuses};
+    matches!(
+        event,
+        Event::Lost(Message::Ask(..) | Message::Answer(..), ..)
+            | Event::Note(NoServer { .. } | Queues { .. } | Refuses { .. } | Fails { .. })
+    )
+}
+
+impl Witness {
+    /// The place of the last such event before a place, or of all.
+    fn last(&self, before: Option<usize>, is: fn(&Event) -> bool) -> Option<usize> {
+        self.all[..before.unwrap_or(self.all.len())].iter().rposition(|it| is(&it.event))
+    }
+
+    fn first(&self, is: fn(&Event) -> bool) -> Option<usize> {
+        self.all.iter().position(|it| is(&it.event))
+    }
+
+    /// The places of the events that show a reason, in no order.
+    pub(super) fn choose(&self, reason: Option<Reason>) -> Vec<usize> {
+        let end = self.first(|it| matches!(it, Event::End { .. }));
+        let commit = self.last(end, |it| matches!(it, Event::Commit(_)));
+        let charge = self.first(|it| matches!(it, Event::Note(Note::Charges { .. })));
+        let deletion = self.first(|it| matches!(it, Event::Note(Note::Deletes { .. })));
+        let deferral = self.first(|it| matches!(it, Event::Note(Note::Defers { .. })));
+        let places = match reason {
+            Some(Reason::Deleted) => {
+                vec![commit, end, deletion, self.last(None, |it| matches!(it, Event::Note(Note::Restores { .. })))]
+            }
+            Some(Reason::SplitBrain | Reason::NotCopied) => {
+                let takeover = self.first(|it| matches!(it, Event::Note(Note::TakesOver)));
+                let alone = self.last(commit, |it| matches!(it, Event::Note(Note::GoesAlone)));
+                // It often takes several faults to lose an order.
+                let faults = (0..self.all.len()).filter(|place| is_fault(&self.all[*place].event));
+                faults.map(Some).chain([alone, commit, end, takeover]).collect()
+            }
+            Some(Reason::ChargedTwice) => {
+                let again = self.first(|it| matches!(it, Event::Note(Note::ChargesAgain { .. })));
+                let repeat = self.last(again, |it| matches!(it, Event::Retry(_) | Event::Note(Note::Defers { .. })));
+                let loss = self.last(again, |it| matches!(it, Event::Lost(..))).filter(|loss| Some(*loss) > charge);
+                vec![self.last(again, is_fault), charge, loss, repeat, again]
+            }
+            Some(Reason::NotCharged) => vec![self.last(None, is_fault), commit, deferral, end],
+            Some(reason) => self.of_unserved(reason, end),
+            None => {
+                let all =
+                    [end, self.last(end, is_fault).or(deletion), self.last(end, is_trouble), deferral, commit, charge];
+                return all.into_iter().flatten().take(PASSED_MAX).collect();
+            }
+        };
+        places.into_iter().flatten().collect()
+    }
+
+    /// The fault, what it did to the shop, how that met the request, and that others fared alike.
+    fn of_unserved(&self, reason: Reason, end: Option<usize>) -> Vec<Option<usize>> {
+        let trouble = self.last(end, is_trouble);
+        // An overloaded shop fails with or without the fault.
+        let fault = self.last(trouble.or(end), is_fault).filter(|_| reason != Reason::Overloaded);
+        let strain = match reason {
+            Reason::NoLease => Some(Strain::NoLease),
+            Reason::WaitsForStandby | Reason::OldPrimary => Some(Strain::WaitsForStandby),
+            Reason::DatabaseBusy | Reason::NoCache | Reason::Overloaded | Reason::Storm => Some(Strain::Busy),
+            _ => None,
+        };
+        let is_cause = |place: &usize| matches!(self.all[*place].event, Event::Strain(it) if Some(it) == strain);
+        let cause = (fault.unwrap_or(0)..end.unwrap_or(0)).find(is_cause);
+        let mut places = vec![fault, cause, trouble, end, end.and_then(|end| self.low_point(end))];
+        if reason == Reason::Storm {
+            places.push(self.last(end, |it| matches!(it, Event::Fault(_))));
+        }
+        places
+    }
+
+    /// Where the shop first serves about as little as it will after this place, and less than it must.
+    fn low_point(&self, after: usize) -> Option<usize> {
+        let mut shares = self.all.iter().enumerate().skip(after).filter_map(|(place, it)| match it.event {
+            Event::Served { percent } if percent < TARGET_PERCENT => Some((place, percent)),
+            _ => None,
+        });
+        let lowest = shares.clone().map(|(_, percent)| percent).min()?;
+        shares.find(|(_, percent)| *percent <= lowest + NEAR_POINTS).map(|(place, _)| place)
+    }
+}

@@ -1,0 +1,125 @@
+//! The faults of a run, in words.
+
+use super::words::tidied;
+use crate::books::{self, ShopWorld};
+use crate::protocol::{BALANCER, Part};
+use crate::scorecard::Trial;
+use engine::i18n::{Lang, Text, say};
+use engine::sim::{DiskFault, Input, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId, What};
+
+pub struct Fault {
+    pub at: Micros,
+    /// When it is cured.
+    pub until: Option<Micros>,
+    /// The parts that it strikes.
+    pub parts: Vec<Part>,
+    pub words: Text,
+}
+
+/// What a sentence calls a node.
+type Title<'a> = &'a dyn Fn(NodeId) -> String;
+
+/// Whether [`words`] has a sentence for it. A schedule is told when it acts.
+pub fn is_told(input: &Input) -> bool {
+    matches!(input, Input::Node(_, NodeFault::Restart)) || input.is_fault() && !matches!(input, Input::Every(_))
+}
+
+/// `node` is the one that the input struck, if it struck one.
+pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang: Lang) -> String {
+    match input {
+        Input::Node(_, fault) => of_node(*fault, &title(node), lang),
+        Input::Partition(groups) => of_partition(world, groups, title, lang),
+        Input::Cut(from, to) => {
+            say!(lang, "messages no longer get from {} to {}.", "{}发给{}的消息不再能送达。", title(*from), title(*to))
+        }
+        Input::Link(_, LinkChange::Loss(ppm)) => {
+            say!(lang, "the network begins to lose {} % of messages.", "网络开始丢失 {}% 的消息。", ppm / 10_000)
+        }
+        Input::Link(_, LinkChange::Latency(_)) => say!(lang, "the delay of messages changes.", "消息的延迟变了。"),
+        Input::Link(..) => {
+            say!(lang, "the network begins to copy or reorder messages.", "网络开始复制消息或打乱其顺序。")
+        }
+        Input::Message(_, MessageFault::Drop) => say!(lang, "one message is lost.", "一条消息丢失。"),
+        Input::FireTimer(id, _) => say!(lang, "a timer of {} fires early.", "{}的一个定时器提前触发。", title(*id)),
+        _ => say!(lang, "one message does not arrive as usual.", "一条消息没有照常送达。"),
+    }
+}
+
+fn of_node(fault: NodeFault, who: &str, lang: Lang) -> String {
+    match fault {
+        NodeFault::Crash => say!(lang, "{who} crashes.", "{who}宕机。"),
+        NodeFault::Restart => say!(lang, "{who} is back, and no fault is left.", "{who}恢复，故障已经全部结束。"),
+        NodeFault::Pause => say!(lang, "{who} freezes.", "{who}停顿。"),
+        NodeFault::Disk(DiskFault::Lies) => say!(
+            lang,
+            "the disk of {who} begins to keep writes only until a crash.",
+            "{who}的磁盘出了问题：此后的写入一遇宕机就会丢失。"
+        ),
+        NodeFault::Slow(late) => {
+            let late = kit::session::short(late);
+            say!(lang, "{who} begins to do everything {late} late.", "{who}开始每件事都晚 {late} 才做。")
+        }
+        NodeFault::Drift(_) | NodeFault::Skew(_) => say!(lang, "the clock of {who} goes wrong.", "{who}的时钟不准了。"),
+        _ => say!(lang, "{who} has a fault.", "{who}出了故障。"),
+    }
+}
+
+fn smallest(groups: &[Vec<NodeId>]) -> &[NodeId] {
+    groups.iter().filter(|group| !group.is_empty()).min_by_key(|group| group.len()).map_or(&[], |group| group)
+}
+
+fn of_partition(world: &ShopWorld, groups: &[Vec<NodeId>], title: Title, lang: Lang) -> String {
+    let list = |group: &[NodeId]| Vec::from_iter(group.iter().map(|id| title(*id))).join(lang.pick(", ", "、"));
+    if groups.len() != 2 || groups.concat().len() < world.ids().count() {
+        let sides = Vec::from_iter(groups.iter().filter(|group| !group.is_empty()).map(|group| list(group)));
+        let sides = sides.join(lang.pick(". On another: ", "。另一侧："));
+        return say!(lang, "the network splits. On one side: {sides}.", "网络分区。一侧：{sides}。");
+    }
+    match (0..).zip(['A', 'B']).find(|(zone, _)| books::zone(world, *zone) == groups[0]) {
+        Some((_, zone)) => {
+            say!(lang, "zone {zone} goes offline, with all that is in it.", "可用区 {zone} 连同里面的部件一起掉线。")
+        }
+        None => say!(
+            lang,
+            "a partition cuts these off from the rest: {}.",
+            "网络分区把这些部件与其余部件隔开：{}。",
+            list(smallest(groups))
+        ),
+    }
+}
+
+fn struck(input: &Input, node: Option<NodeId>) -> Vec<NodeId> {
+    match input {
+        Input::Partition(groups) => smallest(groups).to_vec(),
+        Input::Cut(from, to) | Input::Link(LinkTo::OneWay(from, to), _) => vec![*from, *to],
+        _ => Vec::from_iter(node),
+    }
+}
+
+fn cures(input: &Input, fault: &Input) -> bool {
+    fault.undo().as_ref() == Some(input) || *input == Input::HealAll && matches!(fault, Input::Cut(..))
+}
+
+impl Trial {
+    /// Its faults in order, with the caller's names for the parts.
+    pub fn faults(&self, title: &dyn Fn(Part, Lang) -> String) -> Vec<Fault> {
+        let mut acts = Vec::new();
+        let world = self.play(&mut |_, records| {
+            if let What::Input { input, node } = &records[0].what {
+                acts.push((records[0].at, (**input).clone(), *node));
+            }
+            true
+        });
+        let part = |id| world.protocol().design.part(id);
+        let fault = |(place, (at, input, node)): (usize, &(Micros, Input, Option<NodeId>))| {
+            let sentence = |lang| words(&world, input, node.unwrap_or(BALANCER), &|id| title(part(id), lang), lang);
+            (input.is_fault() && is_told(input)).then(|| Fault {
+                at: *at,
+                until: acts[place..].iter().find(|(_, later, _)| cures(later, input)).map(|(at, ..)| *at),
+                parts: struck(input, *node).into_iter().map(part).collect(),
+                words: kit::both(|lang| tidied(&sentence(lang))),
+            })
+        };
+        acts.iter().enumerate().filter_map(fault).collect()
+    }
+}
