@@ -6,7 +6,7 @@ use super::run::page_link;
 use super::words::{lang, say};
 use super::{Failure, Outcome, json, select};
 use crate::lessons::design::OPENING;
-use crate::lessons::design::scorecard::{Address, Cell, Choice, Choices, Incident, Level, SEED, Trial};
+use crate::lessons::design::scorecard::{Address, Cell, Choice, Choices, Incident, Level, SEED};
 use crate::session::Params;
 use crate::sim::digest_hex;
 use rayon::prelude::*;
@@ -42,12 +42,13 @@ pub(super) fn choices() -> String {
 }
 
 pub(super) fn design(args: &DesignArgs, output: &mut Output) -> Result<Outcome, Failure> {
-    let level = Level::parse(args.level.trim()).map_err(|why| Failure::Input(why.get(lang()).to_owned()))?;
+    let level = args.brief.as_ref().map_or_else(|| Level::parse(args.level.trim()), |id| Level::parse_brief(id.trim()));
+    let level = level.map_err(|why| Failure::Input(why.get(lang()).to_owned()))?;
     let choices = chosen(&args.params)?;
     if let Some(why) = level.refusal(choices) {
         return Err(Failure::Input(why.get(lang()).to_owned()));
     }
-    let cells: Vec<Tested> = level.incidents().par_iter().map(|incident| test(choices, *incident)).collect();
+    let cells: Vec<Tested> = level.incidents().par_iter().map(|incident| test(level, choices, *incident)).collect();
     let is_won = level.affords(choices) && cells.iter().all(|it| it.cell.reason.is_none());
     match args.json {
         true => output.json(&scorecard_json(level, choices, is_won, &cells))?,
@@ -63,8 +64,8 @@ fn chosen(pairs: &[String]) -> Result<Choices, Failure> {
     Ok(Choices::of(&params))
 }
 
-fn test(choices: Choices, incident: Incident) -> Tested {
-    let trial = Trial::of(choices, incident, SEED);
+fn test(level: Level, choices: Choices, incident: Incident) -> Tested {
+    let trial = level.trial(choices, incident, SEED);
     let cell = trial.cell();
     let run = trial.session(&OPENING, cell.request).expect("an incident strikes only nodes that the design has");
     let link = page_link(OPENING.about.id, &run.link().expect("an incident has a few acts"));
@@ -72,16 +73,23 @@ fn test(choices: Choices, incident: Incident) -> Tested {
 }
 
 fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) -> Result<(), Failure> {
+    if let Some(brief) = level.brief() {
+        output.line(&(brief.targets.words(lang()) + "\n"))?;
+    }
     for Tested { incident, cell, link, .. } in cells {
         let verdict = match cell.reason {
             None => output.paint(&say!("passed", "通过"), Colour::Good),
             Some(_) => output.paint(&say!("FAILED", "失败"), Colour::Bad),
         };
         let (pages, orders, Cell { lost, twice, order_ms, .. }) = (cell.pages.percent(), cell.orders.percent(), cell);
-        let figures = say!(
+        let mut figures = say!(
             "pages {pages} %, orders {orders} %, lost {lost}, charged twice {twice}, {order_ms} ms an order",
             "页面 {pages}%，订单 {orders}%，丢失 {lost} 笔，重复扣款 {twice} 笔，每笔订单 {order_ms} ms"
         );
+        if level.brief().is_some() {
+            figures +=
+                &say!(", 95 % within {} ms, unpaid {}", "，95% 在 {} ms 内，未付款 {} 笔", cell.slow_ms, cell.unpaid);
+        }
         output.line(&format!("{}{verdict}  {figures}", padded(incident.name(lang()), NAME_WIDTH)))?;
         let remark = incident.remark(choices, lang()).map(str::to_owned);
         let lines = [remark, cell.explanation(choices, lang()), Some(output.paint(link, Colour::Dim))];
@@ -96,6 +104,11 @@ fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) 
         None => say!("{coins} coins", "花费 {coins} 枚金币"),
     };
     let verdict = match (passed == all, level.affords(choices)) {
+        (true, true) if level.brief().is_some() => say!("The brief is met.", "委托完成。"),
+        (_, true) if level.brief().is_some() => say!("The brief is not met.", "没有完成委托。"),
+        (_, false) if level.brief().is_some() => {
+            say!("The brief is not met: the design is over the budget.", "没有完成委托：设计超出了预算。")
+        }
         (true, true) => say!("The level is won.", "过关。"),
         (_, false) => say!("The level is not won: the design is over the budget.", "没有过关：设计超出了预算。"),
         (false, true) => say!("The level is not won.", "没有过关。"),
@@ -121,13 +134,16 @@ fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[Tested]
             "lost": cell.lost,
             "charged_twice": cell.twice,
             "order_ms": cell.order_ms,
+            "slow_ms": cell.slow_ms,
+            "unpaid": cell.unpaid,
             "digest": digest_hex(*digest),
             "link": link,
             "page": Address { cell: Some(*incident), is_watched: true, ..address }.hash(None),
         })
     };
     json!({
-        "level": level.number(),
+        "level": level.brief().is_none().then(|| level.number()),
+        "brief": level.brief().map(|brief| brief.id),
         "design": json::params(&OPENING.params[..Choice::all().count()], &choices.params()),
         "coins": choices.coins(),
         "budget": level.budget(),

@@ -110,6 +110,25 @@ export default {
     }
   },
 
+  async 'a brief starts from the bare shop, is judged by its targets, and says what its win gave up'(visits) {
+    const page = await opened(visits, '?brief=tickets');
+    assert.deepEqual(await failed(page), ['rush', 'deletion']);
+    assert.match(await role(page, 'targets').innerText(), /98 % of pages.*1200 ms.*invented/s);
+    assert.equal(await page.locator('.designer .new').count(), 0);
+    await part(page, 'server-2').click();
+    await part(page, 'backup').click();
+    await page.locator('[name=backup][value=log]').click();
+    await part(page, 'database').click();
+    await page.locator('[name=database][value=large]').click();
+    await role(page, 'won').getByText('No design does it for less').waitFor();
+    assert.match(await role(page, 'given-up').innerText(), /nothing takes over/);
+    assert.deepEqual(await findings(page), []);
+    await page.evaluate(() => (location.hash = '#/design?brief=taxi&retries=backoff&key=on&cell=loss&watch=1'));
+    await role(page, 'to-verdict').click();
+    await page.locator('.lamp--out', { hasText: 'speed' }).waitFor();
+    assert.equal(await page.locator('.levels--bar .level--won').getAttribute('data-level'), 'tickets');
+  },
+
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {
     const course = 'own=0a1b&l=design:level-1&v=1';
     const lesson = await visits.visit({ path: `#/lesson/design?course=${course}`, before: () => localStorage.setItem('netsplit.id.0a1b', 's1') });

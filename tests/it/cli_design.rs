@@ -123,3 +123,16 @@ fn grading_computes_a_levels_scorecard_and_takes_equal_designs_for_no_copies() {
     let told = Vec::from_iter(graded["submissions"].as_array().unwrap().iter().map(told));
     assert_eq!(told, [true, true, false].map(|solved| (json!(solved), Value::Null)));
 }
+
+#[test]
+fn a_brief_has_the_exit_statuses_of_a_level() {
+    let news = |more: &str| netsplit(&format!("design --brief news --param servers=3 --param payment=timeout {more}"));
+    let won = news("--param checks=shallow --json");
+    let card = read(&won);
+    assert_eq!((won.status.code(), &card["brief"], &card["level"]), (Some(0), &json!("news"), &Value::Null));
+    assert!(card["page"].as_str().unwrap().starts_with("#/design?brief=news&"));
+    assert_eq!(["--param checks=deep", "--level 1"].map(|more| news(more).status.code()), [Some(1), Some(2)]);
+    let unknown = netsplit("design --brief bakery");
+    assert_eq!(unknown.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&unknown.stderr).contains("the briefs are start-up, news"));
+}

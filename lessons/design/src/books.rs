@@ -1,7 +1,7 @@
 //! What the nodes of a run hold, read from outside: who is the primary, and what has become of the orders.
 
 use crate::protocol::{
-    Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
+    BALANCER, Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
 };
 use engine::sim::{NodeId, World};
 
@@ -104,9 +104,9 @@ pub fn final_percent(world: &ShopWorld) -> Option<u32> {
     let disk = disk(world, USERS);
     let users = users(world).filter(|users| disk.is_open == Some(false) && users.ended == disk.last)?;
     let orders = disk.last / ORDER_EVERY;
-    let confirmed = disk.orders.count();
-    let of_pages = (users.served.checked_sub(confirmed)? * 100).checked_div(users.ended - orders)?;
-    Some(of_pages.min((confirmed * 100).checked_div(orders)?))
+    let answered = disk.orders.count() + users.declined;
+    let of_pages = (users.served.checked_sub(answered)? * 100).checked_div(users.ended - orders)?;
+    Some(of_pages.min((answered * 100).checked_div(orders)?))
 }
 
 /// The zone of a node, 0 for A and 1 for B. With one zone, all that has a side is in A.
@@ -126,4 +126,15 @@ pub fn is_offline(world: &ShopWorld, id: NodeId) -> bool {
     world
         .ids()
         .all(|from| world.ids().all(|to| is_inside(from) == is_inside(to) || world.network().cut(from, to).is_some()))
+}
+
+/// Whether the acting primary is down or offline, so that nobody can read the orders that it has.
+pub fn is_primary_away(world: &ShopWorld) -> bool {
+    let primary = acting_primary(world);
+    kit::is_down(world, primary) || world.network().cut(primary, BALANCER).is_some()
+}
+
+/// The confirmed orders that have not been charged.
+pub fn unpaid(world: &ShopWorld) -> Orders {
+    confirmed(world).without(charged(world))
 }

@@ -52,6 +52,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Queried(call, false) => Data Answers "no" "on_message" ("not primary", "不是主库") + {chip(call)};
         Charge(call) => Vote Asks "C" "on_message" ("charge", "扣款") + {chip(call)};
         Charged(call) => Vote Answers "$" "on_message" ("charged", "已扣款") + {chip(call)};
+        Declined(call) => Vote Answers "no" "on_message" ("declined", "卡被拒") + {chip(call)};
         Ship(from, entries) => Data Asks "S" "on_message" ("log", "日志"),
             ("the log from {from} to {}", "日志，从 {from} 到 {}", *from as usize + entries.len());
         Holds(length) => Data Acks "ok" "on_message" ("holds {length}", "已有 {length} 条");
@@ -90,17 +91,22 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
         TakesOver => Major ("becomes the primary", "成为主库"), mark Role, begins ("primary", "主库") {WARNING};
         Deletes { orders } => Major ("deletes all orders ({orders})", "删除全部 {orders} 笔订单"), mark Commit;
         Restores { orders } => Major ("gets orders back from the backup ({orders})", "从备份恢复 {orders} 笔订单"), mark Commit;
+        DeclinesCard { order } => Detail ("declines the card of order {order}", "拒绝订单 {order} 的银行卡");
+        ToldOfCard { call } => Detail ("learns that the card of {} is declined", "得知{} 的银行卡被拒", of(call));
         Declines => Detail ("ignores a request that is meant for another part", "不受理发给其他部件的请求");
     }}
 }
 
 /// The requests without arguments, as scripts write them.
-const PLAIN: [(&str, Request); 5] = [
+const PLAIN: [(&str, Request); 8] = [
     ("order", Request::Order),
     ("open", Request::Open),
     ("close", Request::Close),
     ("delete", Request::Delete),
     ("restore", Request::Restore),
+    ("rush", Request::Rush),
+    ("end-rush", Request::EndRush),
+    ("decline-cards", Request::DeclineCards),
 ];
 
 impl Wording for This {
@@ -113,6 +119,7 @@ impl Wording for This {
             Timer::Alone => say("standby timeout", "等待备库超时"),
             Timer::Retry(call) => say("retry of {}", "重试{}", of(call)),
             Timer::Timeout(call) => say("timeout of {}, attempt {}", "{} 第 {} 次尝试超时", of(call), call.attempt),
+            Timer::Refusal(_, call) => say("refusal of {}, attempt {}", "{} 第 {} 次尝试的拒付通知", of(call), call.attempt),
             Timer::Receipt(_, call) => say("receipt for {}, attempt {}", "{} 第 {} 次尝试的回执", of(call), call.attempt),
         }}
     }
@@ -123,6 +130,9 @@ impl Wording for This {
             Request::Close => say("close the shop", "关店"),
             Request::Delete => say("delete all orders", "删除全部订单"),
             Request::Restore => say("restore the backup", "恢复备份"),
+            Request::Rush => say("begin a rush", "开始抢购"),
+            Request::EndRush => say("end the rush", "结束抢购"),
+            Request::DeclineCards => say("decline every seventh card", "每七张卡拒绝一张"),
             Request::Submit { level, .. } => say("hand in a design for level {level}", "提交第 {level} 关的设计"),
         }}
     }
@@ -145,9 +155,18 @@ impl Wording for This {
     }
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(params: &kit::session::Params) -> &'static [&'static str] {
-        const ALL: [&str; 5] = ["U open", "U close", "U submit 1 servers=2", "D1 delete", "BK restore"];
+        const ALL: [&str; 8] = [
+            "U open",
+            "U close",
+            "U submit 1 servers=2",
+            "D1 delete",
+            "U rush",
+            "U end-rush",
+            "P decline-cards",
+            "BK restore",
+        ];
         let has_backup = <Self as kit::session::Lesson>::protocol(params).design.backup().is_some();
-        if has_backup { &ALL } else { &ALL[..4] }
+        if has_backup { &ALL } else { &ALL[..7] }
     }
     fn handler(world: &ShopWorld, node: NodeId, handled: Handled<'_, Shop>) -> &'static str {
         let (on_message, on_timer) = match world.protocol().design.part(node) {

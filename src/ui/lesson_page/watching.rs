@@ -4,6 +4,7 @@ use super::hosted::{Host, Hosting};
 use super::view_data::keep;
 use super::{LessonPage, Msg};
 use crate::i18n::{Lang, Text};
+use crate::scene::Lamp;
 use crate::session::script::Script;
 use crate::session::{Advance, Session, Status};
 use crate::sim::{Micros, NodeId, digest_hex};
@@ -45,6 +46,8 @@ pub(in crate::ui) struct Commentary {
     pub legend: Text,
     /// It takes the place of the strip.
     pub overview: Option<Overview>,
+    /// The verdicts that take the place of the lesson's lamps. They are not known before the last sentence.
+    pub lamps: Option<Callback<Lang, Vec<Lamp>>>,
     /// Told whenever that changes.
     pub on_standing: Callback<Standing>,
 }
@@ -161,6 +164,19 @@ impl Watching {
         keep(&mut page.free.marks, marks);
     }
 
+    fn set_lamps(&self, page: &mut LessonPage, last: u32) {
+        let Some(mut lamps) = self.commentary.lamps.as_ref().map(|lamps| lamps.emit(page.lang())) else { return };
+        if self.standing(page) != Some(Standing::Original) {
+            return;
+        }
+        if page.data.status.as_ref().is_none_or(|status| status.step < last) {
+            lamps.iter_mut().for_each(|lamp| lamp.is_lit = None);
+        }
+        if page.data.staging.lamps != lamps {
+            Rc::make_mut(&mut page.data.staging).lamps = lamps;
+        }
+    }
+
     fn account(&self, page: &LessonPage, status: &Status) -> Html {
         let (lang, sentences) = (page.lang(), &self.commentary.sentences);
         let latest = sentences.iter().rposition(|told| told.step <= status.step);
@@ -238,6 +254,7 @@ impl Hosting for Watching {
             has_changed |= page.handle(ctx, Msg::Act(Act::SeekTime(self.end)));
         }
         let standing = self.standing(page).unwrap_or(Standing::Original);
+        self.set_lamps(page, last);
         if self.standing.replace(standing) != standing {
             self.commentary.on_standing.emit(standing);
         }

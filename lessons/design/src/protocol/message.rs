@@ -59,6 +59,8 @@ pub enum Message {
     /// The length of the log, and the orders to save.
     Copy(u32, Orders),
     Restore(Orders),
+    /// The card of this order is declined. It goes from the provider all the way to the user.
+    Declined(Call),
 }
 
 impl Message {
@@ -67,7 +69,7 @@ impl Message {
         match self {
             Self::Ask(call, _) | Self::Get(call, _) => Some(*call),
             Self::Answer(call, _) | Self::Got(call, _) | Self::Queried(call, _) => Some(*call),
-            Self::Query(call) | Self::Charge(call) | Self::Charged(call) => Some(*call),
+            Self::Query(call) | Self::Charge(call) | Self::Charged(call) | Self::Declined(call) => Some(*call),
             _ => None,
         }
     }
@@ -87,6 +89,8 @@ pub enum Timer {
     Timeout(Call),
     /// The provider has done a charge for this server.
     Receipt(NodeId, Call),
+    /// The same for a card that it has declined.
+    Refusal(NodeId, Call),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -106,6 +110,11 @@ pub enum Request {
         level: u8,
         choices: [u8; 14],
     },
+    /// Four times as many users come.
+    Rush,
+    EndRush,
+    /// From now on the provider declines every seventh card.
+    DeclineCards,
 }
 
 /// What a worker waits for.
@@ -183,4 +192,12 @@ pub enum Note {
     },
     /// The request is meant for another part.
     Declines,
+    /// The provider charges nothing.
+    DeclinesCard {
+        order: u32,
+    },
+    /// The user is told so. That ends the request as served, with no order.
+    ToldOfCard {
+        call: Call,
+    },
 }

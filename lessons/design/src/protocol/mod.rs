@@ -43,7 +43,7 @@ pub(crate) use design::{Backup, Checks, Design, Part, Payment, Retries, Standby}
 pub(crate) use message::{Call, Entry, Message, Note, ORDER_EVERY, Request, Timer, Wait, is_order};
 pub(crate) use orders::Orders;
 pub(crate) use server::{Server, WORKERS};
-pub(crate) use users::{GAP, Users};
+pub(crate) use users::{GAP, RUSH_TIMES, Users};
 
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
@@ -128,6 +128,10 @@ pub struct Disk {
     pub(crate) by_hand: u32,
     /// The users: whether the shop was last opened or closed.
     pub(crate) is_open: Option<bool>,
+    /// The users: whether a rush was last begun or ended.
+    pub(crate) is_rush: Option<bool>,
+    /// The provider.
+    pub(crate) declines_cards: bool,
 }
 
 impl Disk {
@@ -200,6 +204,8 @@ impl Protocol for Shop {
             (Node::Users(users), Request::Order) => users.order(disk, cx),
             (Node::Users(_), Request::Open | Request::Close) => users::admit(request == Request::Open, disk, cx),
             (Node::Database(_), Request::Delete) if disk.primary() == cx.me() => database::delete(disk, cx),
+            (Node::Users(_), Request::Rush | Request::EndRush) => disk.is_rush = Some(request == Request::Rush),
+            (Node::Provider, Request::DeclineCards) => disk.declines_cards = true,
             (Node::Backup(_), Request::Restore) => backup::restore(disk, cx),
             // The task of a level judges it. The shop goes on as it is.
             (_, Request::Submit { .. }) => {}

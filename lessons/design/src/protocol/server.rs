@@ -63,14 +63,20 @@ impl Server {
                 }
                 self.answer(shop, disk, call, is_done, cx);
             }
-            (&Message::Charged(call), _) => {
+            // If the fallback has confirmed the order, it is too late to tell the user of a declined card.
+            (&(Message::Charged(call) | Message::Declined(call)), _) => {
                 disk.orders.remove(call.request);
                 if matches!(work, Some((_, Wait::Provider))) {
                     if self.is_breaker_open(shop) {
                         cx.note(Note::BreakerCloses);
                     }
                     self.timeouts = 0;
-                    self.answer(shop, disk, call, true, cx);
+                    let answer = if *message == Message::Declined(call) {
+                        Message::Declined(call)
+                    } else {
+                        Message::Answer(call, true)
+                    };
+                    self.finish(shop, disk, call, answer, cx);
                 }
             }
             _ => {}
@@ -162,13 +168,18 @@ impl Server {
         cx.arm(Timer::Tick, COLLECT_EVERY);
     }
 
-    /// Answers, and gives the worker the next request. It cannot know whether that one's user still waits.
     fn answer(&mut self, shop: &Shop, disk: &Disk, call: Call, is_served: bool, cx: &mut Cx<Shop>) {
-        if let Some((_, wait)) = self.workers.remove(&call).filter(|_| !is_served) {
+        if let Some(&(_, wait)) = self.workers.get(&call).filter(|_| !is_served) {
             cx.note(Note::Fails { call, wait });
         }
+        self.finish(shop, disk, call, Message::Answer(call, is_served), cx);
+    }
+
+    /// Answers, and gives the worker the next request. It cannot know whether that one's user still waits.
+    fn finish(&mut self, shop: &Shop, disk: &Disk, call: Call, answer: Message, cx: &mut Cx<Shop>) {
+        self.workers.remove(&call);
         cx.disarm(Timer::Timeout(call));
-        cx.send(BALANCER, Message::Answer(call, is_served));
+        cx.send(BALANCER, answer);
         while self.workers.len() < WORKERS
             && let Some((next, page)) = self.queue.pop_front()
         {

@@ -12,6 +12,8 @@ use litemap::LiteMap;
 
 /// The mean time between two requests.
 pub const GAP: Micros = Micros::from_ms(20);
+/// A rush brings so many times as many.
+pub const RUSH_TIMES: u32 = 4;
 const TIMEOUT: Micros = Micros::from_ms(1_500);
 /// The mean waits before the second and the third attempt.
 const BACKOFF: [Micros; 2] = [Micros::from_s(1), Micros::from_s(4)];
@@ -24,6 +26,8 @@ pub struct Users {
     pub(crate) attempts: u32,
     pub(crate) ended: u32,
     pub(crate) served: u32,
+    /// Those of the served whose card was declined.
+    pub(crate) declined: u32,
     /// A bit for each of the latest requests that ended: whether it was served.
     pub(crate) latest: u64,
 }
@@ -54,9 +58,29 @@ impl Users {
     }
 
     pub(super) fn on_message(&mut self, shop: &Shop, disk: &mut Disk, message: &Message, cx: &mut Cx<Shop>) {
-        if let Message::Answer(call, is_served) = *message {
-            self.end_attempt(shop, disk, call, is_served, cx);
+        match *message {
+            Message::Answer(call, is_served) => self.end_attempt(shop, disk, call, is_served, cx),
+            Message::Declined(call) => self.on_declined(call, cx),
+            _ => {}
         }
+    }
+
+    /// The shop has done its job, so the user does not try again.
+    fn on_declined(&mut self, call: Call, cx: &mut Cx<Shop>) {
+        let Some((_, is_by_hand)) = self.open.remove(&call) else { return };
+        cx.disarm(Timer::Timeout(call));
+        self.count(true);
+        self.declined += 1;
+        cx.note(Note::ToldOfCard { call });
+        if is_by_hand {
+            cx.give_up(call.request.into());
+        }
+    }
+
+    fn count(&mut self, is_served: bool) {
+        self.ended += 1;
+        self.served += u32::from(is_served);
+        self.latest = self.latest << 1 | u64::from(is_served);
     }
 
     pub(super) fn on_timer(&mut self, shop: &Shop, disk: &mut Disk, timer: Timer, cx: &mut Cx<Shop>) {
@@ -69,7 +93,8 @@ impl Users {
             _ => {
                 disk.last += 1;
                 self.begin(disk.last, false, cx);
-                let gap = about(GAP, cx);
+                let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
+                let gap = about(Micros(GAP.0 / u64::from(times)), cx);
                 cx.arm(Timer::Tick, gap);
             }
         }
@@ -100,9 +125,7 @@ impl Users {
             self.open.insert(next, (page, is_by_hand));
             return cx.arm(Timer::Retry(next), wait);
         }
-        self.ended += 1;
-        self.served += u32::from(is_served);
-        self.latest = self.latest << 1 | u64::from(is_served);
+        self.count(is_served);
         if is_served && is_order(call.request) {
             disk.orders.insert(call.request);
         }

@@ -9,7 +9,7 @@ pub use faults::Fault;
 use super::{Cell, Trial};
 use crate::books::{self, ShopWorld};
 use crate::properties::Records;
-use crate::protocol::{BALANCER, Call, Message, Note, PRIMARY, Part, STANDBY, USERS};
+use crate::protocol::{BALANCER, Call, Message, Note, PRIMARY, Part, Request, STANDBY, USERS};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, What};
 
@@ -39,6 +39,7 @@ pub struct Account {
 #[derive(Clone, Debug)]
 enum Event {
     Fault(Input),
+    Rush,
     Retry(Call),
     /// A message of the request, lost between these nodes, and whether by chance.
     Lost(Message, NodeId, NodeId, bool),
@@ -100,6 +101,7 @@ impl Witness {
         for record in records {
             let event = match &record.what {
                 What::Input { input, .. } if faults::is_told(input) => Event::Fault((**input).clone()),
+                What::Input { input, .. } if **input == kit::ask(USERS, &Request::Rush) => Event::Rush,
                 What::Sent { message, from, payload, .. } => {
                     let Some(call) = payload.call().filter(|call| call.request == self.request) else { continue };
                     self.in_flight.push((*message, (**payload).clone()));
@@ -144,10 +146,13 @@ impl Witness {
             Note::GoesAlone | Note::Promotes | Note::TakesOver | Note::Deletes { .. } | Note::Restores { .. } => {
                 self.request
             }
-            Note::Ended { call, .. } | Note::NoServer { call } | Note::Fails { call, .. } => call.request,
+            Note::Ended { call, .. }
+            | Note::ToldOfCard { call }
+            | Note::NoServer { call }
+            | Note::Fails { call, .. } => call.request,
             Note::Queues { call, .. } | Note::Refuses { call, .. } => call.request,
             Note::Defers { order } | Note::Commits { order } => order,
-            Note::Charges { order } | Note::ChargesAgain { order } => order,
+            Note::DeclinesCard { order } | Note::Charges { order } | Note::ChargesAgain { order } => order,
             _ => return None,
         };
         (request == self.request).then(|| match note {
@@ -180,7 +185,7 @@ impl Trial {
             witness.observe(world, records);
             true
         });
-        let chosen = witness.choose(cell.reason);
+        let chosen = witness.choose(cell);
         let start = chosen.iter().map(|place| witness.all[*place].step - 1).fold(witness.start, u32::min);
         let sentence = |(_, told): (usize, &Occurrence)| {
             let [en, zh] = Lang::ALL.map(|lang| words::sentence(&world, request, told, lang));

@@ -22,7 +22,8 @@ impl Address {
     pub fn query(&self) -> String {
         let servers = Choice::Servers;
         let others = self.choices.with(servers, Choices::default().get(servers)).words("&");
-        let mut parts = vec![format!("level={}&servers={}", self.level.name(), self.choices.get(servers)), others];
+        let kind = if self.level.brief().is_some() { "brief" } else { "level" };
+        let mut parts = vec![format!("{kind}={}&servers={}", self.level.name(), self.choices.get(servers)), others];
         parts.extend(self.cell.map(|cell| format!("cell={}", cell.id())));
         parts.extend(self.is_watched.then(|| "watch=1".to_owned()));
         parts.retain(|part| !part.is_empty());

@@ -106,6 +106,7 @@ impl Blame {
                 self.keep(world, call, trouble::held_up_by(world, node, wait).map(Trouble::from));
             }
             Note::Ended { call, is_served } => self.on_end(call, is_served, world.now()),
+            Note::ToldOfCard { call } => self.on_end(call, true, world.now()),
             Note::Commits { order } if node != books::acting_primary(world) => _ = self.after_takeover.insert(order),
             _ => {}
         }
@@ -136,12 +137,16 @@ impl Blame {
     /// The world is that at the end of the run.
     pub fn explain(&self, breach: Breach, judge: &Judge, world: &ShopWorld) -> Finding {
         match breach {
+            Breach::Lost if judge.is_all_gone(world) => {
+                Finding::of(Reason::Gone, books::confirmed(world).iter().last())
+            }
+            Breach::Late { order } => Finding::of(Reason::Late, Some(order)),
             Breach::Lost => self.why_lost(world),
             Breach::ChargedTwice { order } => Finding::of(Reason::ChargedTwice, Some(order)),
             Breach::Unserved if self.is_storm(world) => Finding::of(Reason::Storm, self.last.first_failed),
             Breach::Unserved => self.why_unserved(judge),
             Breach::Unpaid => {
-                let unpaid = books::confirmed(world).without(books::charged(world));
+                let unpaid = books::unpaid(world);
                 let first = unpaid.iter().next();
                 Finding::of(Reason::NotCharged, first)
             }
@@ -174,9 +179,9 @@ impl Blame {
     /// The commonest reason among the first failures, with its commonest symptom. Failed pages do not count if enough
     /// pages were served, and the same goes for orders.
     fn why_unserved(&self, judge: &Judge) -> Finding {
-        let share_of = |failure: &Failure| if is_order(failure.request) { judge.orders } else { judge.pages };
-        let first: Vec<&Failure> =
-            self.failures.iter().filter(|failure| share_of(failure).misses_target()).take(BLAMED_MAX).collect();
+        let counts =
+            |failure: &&Failure| if is_order(failure.request) { judge.misses_orders() } else { judge.misses_pages() };
+        let first: Vec<&Failure> = self.failures.iter().filter(counts).take(BLAMED_MAX).collect();
         let frequency = |own: Trouble| {
             let of_reason = first.iter().filter(|other| other.trouble.reason == own.reason).count();
             let of_symptom = first.iter().filter(|other| other.trouble == own).count();

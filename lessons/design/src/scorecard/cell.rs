@@ -3,12 +3,9 @@
 use super::blame::Blame;
 use super::judge::{Judge, Share};
 use super::trouble::Symptom;
-use super::{Reason, Trial};
+use super::{Reason, Targets, Trial};
 use crate::books::{self, ShopWorld};
-use crate::properties::Records;
-use crate::protocol::{BALANCER, Message, Note, USERS, is_order};
-use engine::sim::{Micros, What};
-use litemap::LiteMap;
+use engine::sim::Micros;
 use serde::{Deserialize, Serialize};
 
 /// The time between two points of a cell's curves.
@@ -34,9 +31,10 @@ pub struct Cell {
     pub request: Option<u32>,
     /// How the reason showed in that request.
     pub(super) symptom: Symptom,
+    pub targets: Targets,
     pub pages: Share,
     pub orders: Share,
-    /// Confirmed orders that the final primary lacks.
+    /// Confirmed orders that the final primary lacks, or all if the targets count them as out of reach.
     pub lost: u32,
     /// Those of them that the old primary accepted after the takeover.
     pub(super) lost_after_takeover: u32,
@@ -47,54 +45,21 @@ pub struct Cell {
     pub unpaid: u32,
     /// The median time to confirm an order.
     pub order_ms: u32,
+    /// The time within which 95 % were confirmed.
+    pub slow_ms: u32,
     /// One for each multiple of [`SAMPLE_EVERY`] up to the last step.
     pub samples: Vec<Sample>,
 }
 
 impl Cell {
-    /// The lower of the two shares.
+    /// The lower of the shares that have a target.
     pub fn served_percent(&self) -> u32 {
-        self.pages.percent().min(self.orders.percent())
-    }
-}
-
-/// Measures what a cell shows, but is not judged by.
-#[derive(Default)]
-struct Meter {
-    samples: Vec<Sample>,
-    /// When each open order began.
-    began: LiteMap<u32, Micros>,
-    /// How long each confirmed order took.
-    took_ms: Vec<u32>,
-}
-
-impl Meter {
-    fn observe(&mut self, world: &ShopWorld, records: Records) {
-        while SAMPLE_EVERY.0 * self.samples.len() as u64 <= world.now().0 {
-            self.samples.push(sample(world));
-        }
-        for record in records {
-            match &record.what {
-                What::Sent { from, payload, .. } if *from == USERS => {
-                    if let Message::Ask(call, _) = **payload
-                        && call.attempt == 1
-                        && is_order(call.request)
-                    {
-                        self.began.insert(call.request, record.at);
-                    }
-                }
-                What::Noted { note: Note::Ended { call, is_served }, .. } => {
-                    let began = self.began.remove(&call.request).filter(|_| *is_served);
-                    self.took_ms.extend(began.map(|at| (record.at - at).as_ms() as u32));
-                }
-                _ => {}
-            }
-        }
+        let orders = if self.targets.orders_percent > 0 { self.orders.percent() } else { 100 };
+        self.pages.percent().min(orders)
     }
 
-    fn median_ms(&mut self) -> u32 {
-        self.took_ms.sort_unstable();
-        self.took_ms.get(self.took_ms.len() / 2).copied().unwrap_or(0)
+    pub fn serves_enough(&self) -> bool {
+        self.pages.percent() >= self.targets.pages_percent && self.orders.percent() >= self.targets.orders_percent
     }
 }
 
@@ -110,18 +75,19 @@ fn sample(world: &ShopWorld) -> Sample {
 
 impl Trial {
     pub fn cell(&self) -> Cell {
-        let mut judge = Judge::default();
+        let mut judge = Judge::new(self.targets);
         let mut blame = Blame::default();
-        let mut meter = Meter::default();
+        let mut samples = Vec::new();
         let world = self.play(&mut |world, records| {
             judge.observe(records);
             blame.observe(world, records);
-            meter.observe(world, records);
+            while SAMPLE_EVERY.0 * samples.len() as u64 <= world.now().0 {
+                samples.push(sample(world));
+            }
             true
         });
         let finding = judge.breach(&world).map(|breach| blame.explain(breach, &judge, &world));
         let request = finding.map_or(blame.first_order_after_fault, |finding| finding.request);
-        let primary = books::acting_primary(&world);
         let first_confirmed = books::confirmed(&world).iter().next();
         Cell {
             reason: finding.map(|finding| finding.trouble.reason),
@@ -129,13 +95,15 @@ impl Trial {
             symptom: finding.map(|finding| finding.trouble.symptom).unwrap_or_default(),
             pages: judge.pages,
             orders: judge.orders,
-            lost: books::lost(&world).count(),
+            targets: self.targets,
+            lost: judge.lost(&world),
             lost_after_takeover: blame.lost_after_takeover(&world).len() as u32,
-            is_primary_away: kit::is_down(&world, primary) || world.network().cut(primary, BALANCER).is_some(),
+            is_primary_away: books::is_primary_away(&world),
             twice: books::charged_twice(&world).count(),
-            unpaid: books::confirmed(&world).without(books::charged(&world)).count(),
-            order_ms: meter.median_ms(),
-            samples: meter.samples,
+            unpaid: books::unpaid(&world).count(),
+            order_ms: judge.times.percentile(50).took_ms,
+            slow_ms: judge.times.percentile(95).took_ms,
+            samples,
         }
     }
 }

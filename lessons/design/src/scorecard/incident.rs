@@ -26,26 +26,41 @@ pub enum Incident {
     Split,
     Monitor,
     Encore,
+    /// An ordinary day.
+    Calm,
+    Rush,
+    Cards,
+    Spares,
 }
 
 use Incident::*;
 
 impl Incident {
+    /// Those of the levels.
     pub const ALL: [Self; 10] = [Server, Loss, Provider, Cache, Database, Deletion, Zone, Split, Monitor, Encore];
+
+    pub fn parse(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().chain([Calm, Rush, Cards, Spares]).find(|it| it.id() == id)
+    }
 
     /// Its name in addresses and in JSON.
     pub fn id(self) -> &'static str {
-        ["server", "loss", "provider", "cache", "database", "deletion", "zone", "split", "monitor", "encore"]
-            [self as usize]
+        #[rustfmt::skip]
+        const IDS: [&str; 14] = [
+            "server", "loss", "provider", "cache", "database", "deletion", "zone", "split", "monitor", "encore",
+            "calm", "rush", "cards", "spares",
+        ];
+        IDS[self as usize]
     }
 
     pub fn name(self, lang: Lang) -> &'static str {
         #[rustfmt::skip]
-        static NAMES: [Text; 10] = [
+        static NAMES: [Text; 14] = [
             Text::new("Server", "服务器"), Text::new("Loss", "丢包"), Text::new("Provider", "支付方"),
             Text::new("Cache", "缓存"), Text::new("Database", "数据库"), Text::new("Deletion", "误删"),
             Text::new("Zone", "可用区"), Text::new("Split", "分区"), Text::new("Monitor", "监视器"),
-            Text::new("Encore", "接连掉线"),
+            Text::new("Encore", "接连掉线"), Text::new("Calm day", "平常日"), Text::new("Rush", "抢购"),
+            Text::new("Cards", "拒付"), Text::new("Spares", "备用件"),
         ];
         NAMES[self as usize].get(lang)
     }
@@ -61,6 +76,10 @@ impl Incident {
                 "This shop has no monitor, so there was nothing to crash.",
                 "这家网店没有监视器，所以没有任何部件宕机。",
             )),
+            Spares if choices.get(Choice::Standby) == 0 => Some(lang.pick(
+                "This shop has no standby, so there was nothing to crash.",
+                "这家网店没有备库，所以没有任何部件宕机。",
+            )),
             _ => None,
         }
     }
@@ -72,9 +91,11 @@ impl Incident {
         match self {
             Server => vec![span(0, 21)],
             Loss => vec![span(0, 16)],
-            Provider => vec![span(0, 18)],
+            Provider | Cards => vec![span(0, 18)],
+            Calm => Vec::new(),
+            Rush => vec![span(0, 10)],
             Cache => vec![span(0, 2)],
-            Database | Monitor => vec![for_good(0)],
+            Database | Monitor | Spares => vec![for_good(0)],
             Deletion => vec![span(5, 4)],
             Zone => vec![span(0, 10), for_good(12)],
             Split => vec![span(0, 30)],
@@ -90,6 +111,10 @@ impl Incident {
             Loss => [(USERS, BALANCER), (BALANCER, USERS)]
                 .map(|(from, to)| Input::Link(LinkTo::OneWay(from, to), LinkChange::Loss(100_000)))
                 .into(),
+            Calm => Vec::new(),
+            Rush => return (vec![ask(USERS, &Request::Rush)], vec![ask(USERS, &Request::EndRush)]),
+            Cards => [vec![ask(PROVIDER, &Request::DeclineCards)], Provider.fault(nth, design).0].concat(),
+            Spares => crashes(design.nodes(|part| matches!(part, Part::Database(1..) | Part::Monitor))),
             Provider => vec![Input::node(PROVIDER, NodeFault::Slow(Micros::from_s(2)))],
             Cache => crashes(design.nodes(|part| matches!(part, Part::Cache(_)))),
             Database => crashes(vec![PRIMARY]),

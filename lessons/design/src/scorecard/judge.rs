@@ -1,12 +1,13 @@
 //! Whether a run passes. The page, the command line and the grader all ask this one judge.
 
-use super::{CLOSES, TARGET_PERCENT, Trial};
+use super::order_times::OrderTimes;
+use super::{CLOSES, Incident, Targets, Trial};
 use crate::books::{self, ShopWorld};
 use crate::properties::Records;
-use crate::protocol::{GAP, Note, ORDER_EVERY, is_order};
+use crate::protocol::{GAP, Note, ORDER_EVERY, RUSH_TIMES, is_order};
 use serde::{Deserialize, Serialize};
 
-/// No cell has more requests than this, since two of them are always at least half the mean gap apart.
+/// No cell without a rush has more requests than this, since two of them are always at least half the mean gap apart.
 const REQUESTS_MAX: u32 = (CLOSES.0 / (GAP.0 / 2)) as u32 + 1;
 const ORDERS_MAX: u32 = REQUESTS_MAX / ORDER_EVERY;
 
@@ -28,13 +29,9 @@ impl Share {
         self.served += u32::from(is_served);
     }
 
-    pub(super) fn misses_target(self) -> bool {
-        self.percent() < TARGET_PERCENT
-    }
-
     /// Whether it would miss the target even if so many requests came in all, and no further one failed.
-    fn must_miss_target(self, requests_max: u32) -> bool {
-        (self.ended - self.served) * 100 > requests_max * (100 - TARGET_PERCENT)
+    fn must_miss_target(self, target_percent: u32, requests_max: u32) -> bool {
+        (self.ended - self.served) * 100 > requests_max * (100 - target_percent)
     }
 }
 
@@ -48,22 +45,51 @@ pub enum Breach {
     },
     Unserved,
     Unpaid,
+    /// With an order that was.
+    Late {
+        order: u32,
+    },
 }
 
 /// Counts what the rules need to know of a run, beside what its last state shows.
 #[derive(Default)]
 pub struct Judge {
+    pub targets: Targets,
+    pub times: OrderTimes,
     pub pages: Share,
     pub orders: Share,
     first_repeated: Option<u32>,
 }
 
 impl Judge {
+    pub fn new(targets: Targets) -> Self {
+        Self { targets, ..Self::default() }
+    }
+
+    pub fn misses_pages(&self) -> bool {
+        self.pages.percent() < self.targets.pages_percent
+    }
+
+    pub fn misses_orders(&self) -> bool {
+        self.orders.percent() < self.targets.orders_percent
+    }
+
+    /// Whether every order counts as lost, because its database is out of reach.
+    pub fn is_all_gone(&self, world: &ShopWorld) -> bool {
+        self.targets.needs_reachable_orders && books::is_primary_away(world)
+    }
+
+    pub fn lost(&self, world: &ShopWorld) -> u32 {
+        if self.is_all_gone(world) { books::confirmed(world).count() } else { books::lost(world).count() }
+    }
+
     pub fn observe(&mut self, records: Records) {
+        self.times.observe(records);
         for (_, note) in kit::notes(records) {
             match *note {
                 Note::Ended { call, is_served } if is_order(call.request) => self.orders.add(is_served),
                 Note::Ended { is_served, .. } => self.pages.add(is_served),
+                Note::ToldOfCard { .. } => self.orders.add(true),
                 Note::ChargesAgain { order } => self.first_repeated = self.first_repeated.or(Some(order)),
                 _ => {}
             }
@@ -72,34 +98,36 @@ impl Judge {
 
     /// `None` if the run passes. Of several broken rules, it names a wrong result before a missing one.
     pub fn breach(&self, world: &ShopWorld) -> Option<Breach> {
-        if books::lost(world).count() > 0 {
+        if !self.targets.allows_lost(self.lost(world)) {
             Some(Breach::Lost)
         } else if let Some(order) = self.first_repeated {
             Some(Breach::ChargedTwice { order })
-        } else if self.pages.misses_target() || self.orders.misses_target() {
+        } else if self.misses_pages() || self.misses_orders() {
             Some(Breach::Unserved)
-        } else if !books::confirmed(world).is_within(books::charged(world)) {
+        } else if books::unpaid(world).count() > 0 {
             Some(Breach::Unpaid)
         } else {
-            None
+            let slow = self.times.percentile(95);
+            (!self.targets.allows_slow(slow.took_ms)).then_some(Breach::Late { order: slow.order })
         }
     }
 
     /// Whether a cell has a breach now, and will have one however its run goes on.
-    fn has_failed_for_good(&self) -> bool {
+    fn has_failed_for_good(&self, load_max: u32) -> bool {
         self.first_repeated.is_some()
-            || self.pages.must_miss_target(REQUESTS_MAX - ORDERS_MAX)
-            || self.orders.must_miss_target(ORDERS_MAX)
+            || self.pages.must_miss_target(self.targets.pages_percent, load_max * (REQUESTS_MAX - ORDERS_MAX))
+            || self.orders.must_miss_target(self.targets.orders_percent, load_max * ORDERS_MAX)
     }
 }
 
 impl Trial {
     /// Whether the run of a cell passes. It looks for no reason, and so can stop early.
     pub fn passes(&self) -> bool {
-        let mut judge = Judge::default();
+        let mut judge = Judge::new(self.targets);
+        let load_max = if self.incident == Some(Incident::Rush) { RUSH_TIMES } else { 1 };
         let world = self.play(&mut |_, records| {
             judge.observe(records);
-            !judge.has_failed_for_good()
+            !judge.has_failed_for_good(load_max)
         });
         judge.breach(&world).is_none()
     }

@@ -1,6 +1,7 @@
 //! The levels. Each adds an incident, some choices and some coins.
 
-use super::{Choices, Incident, SEED, Trial};
+use super::brief::{BRIEFS, Brief};
+use super::{Choices, Incident, SEED, Targets, Trial};
 use engine::i18n::{Text, text};
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +19,7 @@ const LEVELS: [(u8, u8, &str); 8] = [
     (30, 28, "fencing=on checks=deep"),
 ];
 
-/// One of the eight levels, or the open level after them.
+/// One of the eight levels, the open level after them, or one of the briefs after that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u8);
 
@@ -27,8 +28,34 @@ impl Level {
     /// It has every part, no budget, and two more incidents. No known design passes them all.
     pub const OPEN: Self = Self(9);
 
+    /// The eight, and the open level.
     pub fn all() -> impl Iterator<Item = Self> {
         (1..=Self::OPEN.0).map(Self)
+    }
+
+    pub fn briefs() -> impl Iterator<Item = Self> {
+        (Self::OPEN.0 + 1..).take(BRIEFS.len()).map(Self)
+    }
+
+    pub fn brief(self) -> Option<&'static Brief> {
+        BRIEFS.get(usize::from(self.0.checked_sub(Self::OPEN.0 + 1)?))
+    }
+
+    pub fn parse_brief(word: &str) -> Result<Self, Text> {
+        Self::briefs().find(|it| it.name() == word).ok_or_else(|| {
+            let all = Vec::from_iter(Self::briefs().map(Self::name)).join(", ");
+            text!("there is no brief `{word}`; the briefs are {all}", "没有 `{word}` 这份委托；委托有 {all}")
+        })
+    }
+
+    /// What a message calls it.
+    pub fn mention(self) -> Text {
+        let name = self.name();
+        if self.brief().is_some() {
+            text!("the brief `{name}`", "委托 `{name}` ")
+        } else {
+            text!("level {name}", "第 {name} 关")
+        }
     }
 
     pub fn numbered(number: u8) -> Option<Self> {
@@ -47,7 +74,11 @@ impl Level {
     }
 
     pub fn name(self) -> String {
-        if self == Self::OPEN { "open".to_owned() } else { self.0.to_string() }
+        match self.brief() {
+            Some(brief) => brief.id.to_owned(),
+            None if self == Self::OPEN => "open".to_owned(),
+            None => self.0.to_string(),
+        }
     }
 
     pub fn number(self) -> u8 {
@@ -55,7 +86,7 @@ impl Level {
     }
 
     pub fn next(self) -> Option<Self> {
-        Self::numbered(self.0 + 1)
+        Self::all().chain(Self::briefs()).find(|level| *level > self)
     }
 
     fn row(self) -> Option<&'static (u8, u8, &'static str)> {
@@ -63,30 +94,47 @@ impl Level {
     }
 
     pub fn budget(self) -> Option<u8> {
-        Some(self.row()?.0)
+        self.row().map(|row| row.0).or(self.brief().map(|brief| brief.budget))
     }
 
     /// The fewest coins that win it, as the long sweep finds them.
     pub fn cheapest(self) -> Option<u8> {
-        Some(self.row()?.1)
+        self.row().map(|row| row.1).or_else(|| self.brief().map(|_| self.solution().coins()))
     }
 
     /// One design that wins it. That of the open level is the last level's.
     pub fn solution(self) -> Choices {
+        if let Some(brief) = self.brief() {
+            return Choices::parse(brief.cheapest).expect("they are choices");
+        }
         let changes = LEVELS.iter().take(self.0.into()).map(|row| Choices::parse(row.2).expect("they are choices"));
         changes.fold(Choices::default(), |design, changed| {
             changed.differences(Choices::default()).fold(design, |design, it| design.with(it, changed.get(it)))
         })
     }
 
-    /// Its task, which the open level lacks.
+    /// Its task, which the open level and the briefs lack.
     pub fn task(self) -> Option<&'static str> {
         let all = ["level-1", "level-2", "level-3", "level-4", "level-5", "level-6", "level-7", "level-8"];
         all.get(usize::from(self.0) - 1).copied()
     }
 
     pub fn incidents(self) -> &'static [Incident] {
-        if self == Self::OPEN { &Incident::ALL } else { &Incident::ALL[..self.0.into()] }
+        match self.brief() {
+            Some(brief) => brief.incidents,
+            None if self == Self::OPEN => &Incident::ALL,
+            None => &Incident::ALL[..self.0.into()],
+        }
+    }
+
+    /// The run of one of its cells.
+    pub fn trial(self, choices: Choices, incident: Incident, seed: u64) -> Trial {
+        let targets = self.brief().map_or_else(Targets::default, |brief| brief.targets);
+        Trial::of(choices, incident, seed).judged_by(if incident == Incident::Calm {
+            targets.of_calm_day()
+        } else {
+            targets
+        })
     }
 
     /// The same design without the choices of later levels.
@@ -115,7 +163,7 @@ impl Level {
 
     /// Whether the design is allowed, affordable, and passes every incident. The newest is likeliest to stop it.
     pub fn is_won_by(self, choices: Choices) -> bool {
-        let passes = |incident: &Incident| Trial::of(choices, *incident, SEED).passes();
+        let passes = |incident: &Incident| self.trial(choices, *incident, SEED).passes();
         self.refusal(choices).is_none() && self.affords(choices) && self.incidents().iter().rev().all(passes)
     }
 }

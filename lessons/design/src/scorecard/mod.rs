@@ -3,19 +3,23 @@
 mod account;
 mod address;
 mod blame;
+mod brief;
 mod cell;
 mod choices;
 mod cure;
 mod incident;
 mod judge;
 mod level;
+mod order_times;
 mod reason;
 mod runs;
+mod targets;
 mod trouble;
 
 pub use crate::protocol::design::Part as ShopPart;
 pub use account::{Account, Fault, Sentence};
 pub use address::Address;
+pub use brief::Brief;
 pub use cell::{Cell, SAMPLE_EVERY, Sample};
 pub use choices::{Choice, Choices, Need};
 pub use cure::Cure;
@@ -24,6 +28,7 @@ pub use judge::Share;
 pub use level::Level;
 pub use reason::Reason;
 pub use runs::Trial;
+pub use targets::Targets;
 
 /// The share of pages, and of orders, that a design must serve.
 pub const TARGET_PERCENT: u32 = crate::books::TARGET_PERCENT;

@@ -48,6 +48,14 @@ pub enum Reason {
     OldPrimary,
     /// The parts that a server uses all work, but its workers cannot keep up.
     TooFewWorkers,
+    /// The orders are on a database that is out of reach at the end. Only briefs have this reason and the next three.
+    Gone,
+    /// Enough was served, but orders took too long.
+    Late,
+    /// A rush is too much for the servers.
+    ServersBusy,
+    /// A rush is too much for the database.
+    DatabaseSmall,
 }
 
 use Reason::*;
@@ -70,7 +78,9 @@ impl Cell {
         let cause = of_servers(reason, choices)
             .or_else(|| of_load(reason, self.symptom, choices))
             .or_else(|| of_database(reason, choices));
-        let sentences = [cause, of_checks(self.symptom), of_retries(reason, choices)].into_iter().flatten();
+        // A brief may forbid the wait that this sentence suggests.
+        let retries = of_retries(reason, choices).filter(|_| self.targets.slow_ms_max.is_none());
+        let sentences = [cause, of_checks(self.symptom), retries].into_iter().flatten();
         Some(Vec::from_iter(sentences.map(|(en, zh)| lang.pick(en, zh))).join(lang.pick(" ", "")))
     }
 
@@ -123,10 +133,21 @@ impl Cell {
                 "The provider took repeated payments for new ones, so {twice} charged twice.",
                 "支付方把重复的扣款请求当成了新的，结果有 {twice} 笔订单被扣了两次款。"
             ),
+            Gone => say!(
+                lang,
+                "The database with the orders is gone for good, and no other took over, so {lost} lost.",
+                "保存订单的数据库永久不可用，也没有别的数据库接替，结果丢失了 {lost} 笔已确认的订单。"
+            ),
+            Late => say!(
+                lang,
+                "Enough was served, but too slowly: one confirmation in twenty took {} ms or more.",
+                "服务率达标了，但是太慢：每二十笔确认中就有一笔用了至少 {} 毫秒。",
+                self.slow_ms
+            ),
             NotCharged => say!(
                 lang,
-                "Payments were put off and never made, so {unpaid} not charged.",
-                "推迟的扣款一直没有完成，结果有 {unpaid} 笔已确认的订单没有扣款。"
+                "The fallback confirmed orders before they were paid. Some of those payments never succeeded, so {unpaid} not charged.",
+                "降级在付款之前就确认了订单，其中一些扣款始终没有成功，结果有 {unpaid} 笔已确认的订单没有扣款。"
             ),
             _ => return None,
         })
@@ -207,6 +228,18 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
         TooFewWorkers => (
             "Requests piled up during the fault, and the servers in use had too few workers to catch up in time.",
             "故障期间请求越积越多，而仍在使用的服务器工作线程太少，来不及处理完。",
+        ),
+        ServersBusy if choices.get(Choice::Queue) == 1 => (
+            "The database kept up with the rush, but the servers’ short queues overflowed, so too many requests were refused.",
+            "数据库跟得上抢购，但服务器的短队列装不下，太多请求因此被拒绝。",
+        ),
+        ServersBusy => (
+            "The database kept up with the rush, but the servers had too few workers.",
+            "数据库跟得上抢购，但服务器的工作线程太少。",
+        ),
+        DatabaseSmall => (
+            "The rush brought more queries than the database could answer. The workers waited for it, so other requests found none free.",
+            "抢购带来的查询超出了数据库的能力。工作线程都在等它，其他请求找不到空闲的线程。",
         ),
         TooSlow => ("Answers came after their users had given up.", "答复到达时，用户已经放弃了。"),
         _ => return None,

@@ -1,6 +1,6 @@
 //! A run that is judged. It is played on a bare world for its verdict, and as a session to be watched or shared.
 
-use super::{Choices, Incident, JUDGED, Level};
+use super::{Choices, Incident, JUDGED, Level, Targets};
 use crate::DesignLesson as This;
 use crate::books::ShopWorld;
 use crate::properties::Records;
@@ -21,13 +21,22 @@ pub struct Trial {
     until: Micros,
     /// The step after which it ends, if that is sooner.
     steps_max: u32,
+    pub(super) targets: Targets,
+    pub(super) incident: Option<Incident>,
 }
 
 impl Trial {
     /// The run of a cell. Its faults are scheduled at time zero, so that they still come after a learner's own act.
     pub fn of(choices: Choices, incident: Incident, seed: u64) -> Self {
-        let mut trial =
-            Self { params: choices.params(), seed, script: Script::default(), until: JUDGED, steps_max: u32::MAX };
+        let mut trial = Self {
+            params: choices.params(),
+            seed,
+            script: Script::default(),
+            until: JUDGED,
+            steps_max: u32::MAX,
+            targets: Targets::default(),
+            incident: Some(incident),
+        };
         let mut world = trial.world();
         world.run_until(Micros::ZERO, &mut ());
         for (step, (every, input)) in (world.steps()..).zip(incident.inputs(&world.protocol().design)) {
@@ -46,7 +55,14 @@ impl Trial {
             script: run.script(),
             until: status.now,
             steps_max: status.step,
+            targets: Targets::default(),
+            incident: None,
         }
+    }
+
+    /// The same run, judged by other targets than those of the levels.
+    pub fn judged_by(self, targets: Targets) -> Self {
+        Self { targets, ..self }
     }
 
     fn world(&self) -> ShopWorld {

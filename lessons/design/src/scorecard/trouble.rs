@@ -2,7 +2,7 @@
 
 use super::Reason;
 use crate::books::{self, ShopWorld};
-use crate::protocol::{BALANCER, Design, Node, PAGES, PROVIDER, Wait};
+use crate::protocol::{BALANCER, Design, Node, PAGES, PROVIDER, USERS, Wait};
 use engine::sim::{LossReason, Micros, NodeId};
 use serde::{Deserialize, Serialize};
 
@@ -81,8 +81,15 @@ pub fn of_balancer(world: &ShopWorld) -> Option<Trouble> {
 
 /// Why a server has no free worker.
 pub fn of_busy_server(world: &ShopWorld, server: NodeId, wait: Wait) -> Trouble {
-    let reason = held_up_by(world, server, wait).unwrap_or(Reason::TooFewWorkers);
+    let reason = held_up_by(world, server, wait).or_else(|| of_rush(world)).unwrap_or(Reason::TooFewWorkers);
     Trouble { reason, symptom: Symptom::NoFreeWorker }
+}
+
+/// The bottleneck of a rush. Its orders alone are too many for a small database, and its pages for any.
+fn of_rush(world: &ShopWorld) -> Option<Reason> {
+    let design = &world.protocol().design;
+    books::disk(world, USERS).is_rush?;
+    Some(if design.is_database_large && design.caches > 0 { Reason::ServersBusy } else { Reason::DatabaseSmall })
 }
 
 /// Why a worker waits for longer than usual. `None` if nothing is wrong with the parts that its server uses.

@@ -2,7 +2,7 @@
 
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
-use crate::protocol::{Node, PRIMARY, Part, Server, Timer, WORKERS, Wait, is_order};
+use crate::protocol::{Node, PRIMARY, Part, Server, Timer, USERS, WORKERS, Wait, is_order};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
@@ -41,6 +41,9 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             if twice > 0 {
                 facts.show_as("repeated", trouble("twice", lang.pick("twice", "重复扣款"), twice).on_disk());
             }
+            if books::disk(world, id).declines_cards {
+                facts.show_as("unpaid", trouble("unpaid", lang.pick("unpaid", "未付款"), books::unpaid(world).count()));
+            }
             facts.tint(PAYMENT).show_as("charged", orders(lang.pick("charged", "已扣款")));
         }
         (Part::Monitor, _) if books::disk(world, id).is_promoted => {
@@ -56,6 +59,9 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 }
 
 fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
+    if books::disk(world, USERS).is_rush == Some(true) {
+        facts.role(lang.pick("rush", "抢购"));
+    }
     let lost = books::lost(world).count();
     if lost > 0 {
         facts.show_as("lost", trouble("lost", lang.pick("lost orders", "丢失的订单"), lost).on_disk());

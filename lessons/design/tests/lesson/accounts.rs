@@ -1,10 +1,11 @@
 //! A cell and the run that shows it.
 
+use crate::briefs::{TEMPTING, tempting};
 use crate::known::{KNOWN, design};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::session::{HuntAsk, HuntEnd, Session};
-use lesson_design::scorecard::{Incident, Reason, SEED, Trial};
+use lesson_design::scorecard::{Incident, Level, Reason, SEED, Trial};
 use lesson_design::{ENTRY, OPENING};
 
 #[test]
@@ -22,8 +23,11 @@ fn a_cell_its_run_and_the_link_of_that_have_one_digest() {
 fn each_known_answer_is_told_as_recorded() {
     let mut told = String::new();
     let starting = Incident::ALL[..8].iter().map(|incident| (0, "", *incident));
-    for (level, changes, incident) in starting.chain(KNOWN.map(|it| (it.0, it.1, it.3))) {
-        let (design, trial) = (design(level, changes), Trial::of(design(level, changes), incident, SEED));
+    let of_levels = starting.chain(KNOWN.map(|it| (it.0, it.1, it.3)));
+    let of_levels = of_levels.map(|(level, changes, incident)| ((Level::OPEN, design(level, changes)), incident));
+    let of_briefs = TEMPTING.iter().map(|(id, changes, incident, _)| (tempting(id, changes), *incident));
+    for ((level, design), incident) in of_levels.chain(of_briefs) {
+        let trial = level.trial(design, incident, SEED);
         let cell = trial.cell();
         let account = trial.account(&cell);
         assert!((2..=6).contains(&account.sentences.len()), "{account:?}");

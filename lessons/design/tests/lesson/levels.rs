@@ -44,7 +44,7 @@ fn only_the_first_submission_of_a_run_is_judged() {
 }
 
 /// Every design that a level offers and affords.
-fn designs(level: Level) -> Vec<Choices> {
+pub fn designs(level: Level) -> Vec<Choices> {
     let mut all = vec![Choices::default()];
     for choice in Choice::all().filter(|choice| choice.level() <= level.number()) {
         all = all.into_iter().flat_map(|design| choice.values().map(move |value| design.with(choice, value))).collect();

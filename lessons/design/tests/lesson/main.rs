@@ -1,6 +1,7 @@
 //! The tests that every lesson passes, and this lesson's known answers.
 
 mod accounts;
+mod briefs;
 mod claims;
 mod known;
 mod levels;

@@ -81,6 +81,8 @@ impl Case {
             }
             Reason::DatabaseBusy | Reason::WaitsForCache => loses_cache && self.passes_without_a_fault(),
             Reason::TooFewWorkers => self.passes_without_a_fault(),
+            // Only briefs have these.
+            Reason::Gone | Reason::Late | Reason::ServersBusy | Reason::DatabaseSmall => false,
             // It names no cause.
             Reason::TooSlow => false,
         }

@@ -36,12 +36,16 @@ impl Drafts {
     /// The design to go on with in a level: the latest of its own and of the levels before it.
     pub fn onward(&self, level: Level) -> Choices {
         let is_own_newer = self.all().find(|it| it.0 <= level).is_some_and(|it| it.0 == level);
-        if is_own_newer { self.of(level) } else { self.carried_into(level) }
+        if is_own_newer || level.brief().is_some() { self.of(level) } else { self.carried_into(level) }
     }
 
-    /// The design that a level begins with: that of the nearest level before it.
+    /// The design that a level begins with: that of the nearest level before it. A brief begins with the bare shop.
     pub fn carried_into(&self, level: Level) -> Choices {
-        self.all().filter(|it| it.0 < level).max_by_key(|it| it.0).map(|it| it.1).unwrap_or_default()
+        self.all()
+            .filter(|it| it.0 < level && level.brief().is_none())
+            .max_by_key(|it| it.0)
+            .map(|it| it.1)
+            .unwrap_or_default()
     }
 
     pub fn of(&self, level: Level) -> Choices {

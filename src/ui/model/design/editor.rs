@@ -19,7 +19,8 @@ impl Trend {
     pub fn between(before: &Cell, now: &Cell) -> Option<Self> {
         let exceeds = |one: &Cell, other: &Cell| {
             other.served_percent() >= one.served_percent() + NOTICEABLE_POINTS
-                || one.lost > other.lost + other.lost / 10
+                || one.lost > other.lost + other.lost / 10 && !one.targets.allows_lost(one.lost)
+                || one.slow_ms > other.slow_ms + other.slow_ms / 5 && !one.targets.allows_slow(one.slow_ms)
                 || one.twice > other.twice + other.twice / 2
         };
         match (before.reason, now.reason) {
@@ -106,16 +107,20 @@ impl Editor {
         self.wanted().is_none()
     }
 
+    fn place(&self, incident: Incident) -> Option<usize> {
+        self.level.incidents().iter().position(|it| *it == incident)
+    }
+
     /// Takes a result, unless a newer change has made it useless.
     pub fn take(&mut self, incident: Incident, tested: Tested) {
-        if let Some(slot) = self.cells.get_mut(incident as usize).filter(|_| tested.choices == self.choices) {
-            *slot = Some(tested);
+        if let Some(place) = self.place(incident).filter(|_| tested.choices == self.choices) {
+            self.cells[place] = Some(tested);
         }
     }
 
     /// The latest result, which may be of an earlier design.
     pub fn latest(&self, incident: Incident) -> Option<&Tested> {
-        self.cells.get(incident as usize)?.as_ref()
+        self.cells.get(self.place(incident)?)?.as_ref()
     }
 
     pub fn fresh(&self, incident: Incident) -> Option<&Cell> {
@@ -128,7 +133,7 @@ impl Editor {
     }
 
     pub fn before(&self, incident: Incident) -> Option<&Cell> {
-        self.earlier().and(self.before.get(incident as usize)).map(|it| &it.cell)
+        self.earlier().and(self.before.get(self.place(incident)?)).map(|it| &it.cell)
     }
 
     pub fn trend(&self, incident: Incident) -> Option<Trend> {

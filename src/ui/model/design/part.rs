@@ -122,12 +122,13 @@ impl Part {
     pub fn is_struck_by(self, incident: Incident) -> bool {
         match incident {
             Incident::Server => self == Self::Server(1),
-            Incident::Loss => self == Self::Users,
-            Incident::Provider => self == Self::Provider,
+            Incident::Loss | Incident::Rush => self == Self::Users,
+            Incident::Provider | Incident::Cards => self == Self::Provider,
             Incident::Cache => matches!(self, Self::Cache(_)),
             Incident::Database | Incident::Deletion => self == Self::Database,
             Incident::Monitor => self == Self::Monitor,
-            Incident::Zone | Incident::Split | Incident::Encore => false,
+            Incident::Spares => matches!(self, Self::Standby | Self::Monitor),
+            Incident::Calm | Incident::Zone | Incident::Split | Incident::Encore => false,
         }
     }
 

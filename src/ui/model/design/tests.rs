@@ -27,9 +27,9 @@ fn test(editor: &mut Editor) {
 #[test]
 fn an_address_opens_what_it_was_made_of() {
     let other = Drafts("level=1&servers=3".into());
-    for level in Level::all() {
+    for level in Level::all().chain(Level::briefs()) {
         for choices in [Choices::default(), level.solution()] {
-            let address = Address { cell: Some(Incident::Server), is_watched: true, ..Address::of(level, choices) };
+            let address = Address { cell: Some(level.incidents()[0]), is_watched: true, ..Address::of(level, choices) };
             let hash = address.hash(Some("l=design&v=1"));
             assert!(asks_designer(&hash), "{hash}");
             assert_eq!(Asked::read(hash.split_once('?').unwrap().1).map(|it| other.open(it)), Ok(address));
@@ -73,6 +73,9 @@ fn a_damaged_or_impossible_address_names_its_cause() {
         ("caches=2", "`caches=2` needs `servers=2|3|4`"),
         ("level=2&standby=sync", "from level 5 on"),
         ("level=2&cell=zone", "level 2 has no incident `zone`"),
+        ("brief=bakery", "no brief `bakery`"),
+        ("brief=news&cell=rush", "the brief `news` has no incident `rush`"),
+        ("brief=news&level=2", "together with a level"),
         ("cell=flood", "no incident `flood`"),
     ];
     for (query, cause) in cases {
@@ -91,6 +94,7 @@ fn a_design_carries_over_until_a_level_has_its_own() {
     drafts.keep(level(1), design("servers=2"));
     assert_eq!(drafts.0, "level=1&servers=2 level=3&servers=3 of-a-later-release");
     assert_eq!([1, 2, 3, 8].map(|it| drafts.of(level(it)).get(Choice::Servers)), [2, 2, 3, 3]);
+    assert!(Level::briefs().all(|brief| drafts.onward(brief) == Choices::default()));
     assert_eq!(drafts.carried_into(level(3)), design("servers=2"));
     assert_eq!(drafts.open(Asked::default()).level, level(1));
 }

@@ -1,5 +1,6 @@
 //! The drawing of the shop, which is its editor.
 
+use super::clients::client;
 use super::controller::{Controller, Msg};
 use super::view::coin;
 use super::words::Hint;
@@ -71,9 +72,10 @@ impl Controller {
         let (editor, open) = (&self.editor, self.editor.open_cell());
         let failure = |incident: &Incident| Some((editor.latest(*incident)?.cell.reason?, *incident));
         match failure(&open).or_else(|| editor.level.incidents().iter().find_map(failure)) {
-            Some((reason, incident)) => match reason.cure(editor.choices) {
-                cure if incident == Incident::Encore && cure.choice == Choice::Standby => Hint::Impossible,
-                cure => Hint::Cure(cure),
+            Some((reason, incident)) => match (reason.cure(editor.choices), client(editor.level)) {
+                (_, Some(client)) => Hint::OfClient(&client.hint),
+                (cure, _) if incident == Incident::Encore && cure.choice == Choice::Standby => Hint::Impossible,
+                (cure, _) => Hint::Cure(cure),
             },
             None if editor.level.affords(editor.choices) => Hint::Nothing,
             None => Hint::Bill,

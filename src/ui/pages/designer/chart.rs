@@ -2,7 +2,7 @@
 
 use super::words;
 use crate::i18n::{Lang, say};
-use crate::lessons::design::scorecard::{CLOSES, Cell, Incident, JUDGED, SAMPLE_EVERY, Sample};
+use crate::lessons::design::scorecard::{CLOSES, Cell, Incident, JUDGED, Reason, SAMPLE_EVERY, Sample};
 use crate::sim::Micros;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -50,7 +50,7 @@ fn series(
     until: Micros,
     lang: Lang,
 ) -> Vec<(&'static str, &'static str, Vec<u32>)> {
-    if cell.lost > 0 {
+    if !cell.targets.allows_lost(cell.lost) && cell.reason != Some(Reason::Gone) {
         let (confirmed, lost) = (totals(cell, CONFIRMED, until), totals(cell, LOST, until));
         let kept = confirmed.iter().zip(lost).map(|(all, lost)| all - lost).collect();
         return vec![

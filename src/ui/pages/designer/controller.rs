@@ -1,6 +1,7 @@
 //! The state of the page. It keeps the address, the drafts and the thread in step with the editor.
 
 use super::kept;
+use super::progress::{drafts, keep_draft, keep_won_brief};
 use super::search::Search;
 use super::watch::Watched;
 use super::work::{News, Order};
@@ -11,15 +12,14 @@ use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::{bring, focus_on, is_on_page};
 use crate::ui::browser::settings::{Prefs, Settings};
-use crate::ui::browser::{enrolment, keyboard, site_url, storage};
+use crate::ui::browser::{enrolment, keyboard, site_url};
 use crate::ui::lab::thread::Thread;
 use crate::ui::lesson_page::watching::Standing;
 use crate::ui::model::design::asked::Asked;
-use crate::ui::model::design::drafts::Drafts;
 use crate::ui::model::design::editor::{Editor, Tested};
 use crate::ui::model::design::part::Part;
 use crate::ui::model::route::{DESIGN, asks_designer, only_lang};
-use crate::ui::site::progress::{keep_solved, solved_before};
+use crate::ui::site::progress::keep_solved;
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
@@ -84,9 +84,9 @@ pub struct Controller {
     thread: Option<Thread>,
     is_thread_busy: bool,
     /// The win that was last handed to the thread.
-    submitted: Option<(Level, Choices)>,
+    submitted: Option<Address>,
     /// That win, if the thread could make no link for it.
-    unrecorded: Option<(Level, Choices)>,
+    unrecorded: Option<Address>,
     /// Whether the page before this one in the history is the design.
     has_come_from_design: bool,
     /// What gets the focus once it is drawn.
@@ -96,19 +96,6 @@ pub struct Controller {
 
 fn window() -> web_sys::Window {
     web_sys::window().expect("a page has a window")
-}
-
-fn drafts_key() -> String {
-    format!("drafts.{DESIGN}{}", enrolment::scope())
-}
-
-pub fn won_levels() -> Vec<Level> {
-    let solved = solved_before(DESIGN);
-    Level::all().filter(|level| solved.iter().any(|task| Some(&*task.id) == level.task())).collect()
-}
-
-pub fn drafts() -> Drafts {
-    Drafts(storage::get(&drafts_key()).unwrap_or_default()).with_won(won_levels().into_iter())
 }
 
 /// It keeps the language that the present address asks for.
@@ -263,7 +250,7 @@ impl Controller {
         self.problem = asked.as_ref().err().cloned();
         let Ok(address) = asked.map(|asked| drafts.open(asked)) else { return };
         let was_watched = self.watched.take().map(|watched| watched.incident);
-        if Address::of(address.level, address.choices) != Address::of(self.editor.level, self.editor.choices) {
+        if Address::of(address.level, address.choices) != self.design() {
             let own = [drafts.of(address.level), drafts.carried_into(address.level)];
             self.editor = Editor::new(address, own.contains(&address.choices));
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
@@ -298,9 +285,7 @@ impl Controller {
             return;
         }
         if self.editor.is_own() {
-            let mut drafts = drafts();
-            drafts.keep(self.editor.level, self.editor.choices);
-            self.is_unkept |= !storage::set(&drafts_key(), &drafts.0);
+            self.is_unkept |= !keep_draft(self.editor.level, self.editor.choices);
         }
         kept::keep_undo(&self.editor);
         (self.has_hint, self.search) = (false, Search::Idle);
@@ -369,12 +354,17 @@ impl Controller {
 
     /// Whether a win is still on its way into the reader's homework. Leaving the page would lose it.
     pub(super) fn is_recording(&self) -> bool {
-        self.is_thread_busy && self.submitted == Some((self.editor.level, self.editor.choices))
+        self.is_thread_busy && self.submitted == Some(self.design())
     }
 
     /// Whether the design wins, but could not be put into the reader's homework.
     pub(super) fn is_unrecorded(&self) -> bool {
-        self.unrecorded == Some((self.editor.level, self.editor.choices))
+        self.unrecorded == Some(self.design())
+    }
+
+    /// The level and its design, whichever cell is open.
+    fn design(&self) -> Address {
+        Address::of(self.editor.level, self.editor.choices)
     }
 
     fn try_again(&mut self) {
@@ -386,15 +376,19 @@ impl Controller {
 
     /// Gives the thread its next order, if it is free and there is one.
     fn work(&mut self, ctx: &Context<Self>) {
-        let (editor, win) = (&self.editor, (self.editor.level, self.editor.choices));
+        let (editor, win) = (&self.editor, self.design());
         if self.is_thread_busy || self.has_thread_failed || self.problem.is_some() {
             return;
         }
         let order = match editor.wanted() {
-            Some(incident) => Order::Test(editor.choices, incident),
+            Some(incident) => Order::Test(editor.level, editor.choices, incident),
+            None if editor.level.brief().is_some() => {
+                self.is_unkept |= editor.is_won() && editor.is_own() && !keep_won_brief(editor.level);
+                return;
+            }
             None if editor.is_won() && editor.is_own() && self.submitted != Some(win) => {
                 self.submitted = Some(win);
-                Order::Submit(win.0, win.1, enrolment::seed(1))
+                Order::Submit(win.level, win.choices, enrolment::seed(1))
             }
             None => return,
         };
@@ -408,7 +402,9 @@ impl Controller {
     fn take(&mut self, news: Option<News>) {
         self.is_thread_busy = false;
         match news {
-            Some(News::Tested(choices, incident, cell)) => self.editor.take(incident, Tested { choices, cell }),
+            // Another level may have other targets.
+            Some(News::Tested(level, ..)) if level != self.editor.level => {}
+            Some(News::Tested(_, choices, incident, cell)) => self.editor.take(incident, Tested { choices, cell }),
             Some(News::Submitted(_, None)) => self.unrecorded = self.submitted,
             Some(News::Submitted(level, link)) => {
                 self.unrecorded = None;

@@ -45,6 +45,10 @@ pub fn incident(incident: Incident) -> Html {
         Incident::Zone => strokes(BUILDING),
         Incident::Split => PlaySign::Scissors.icon(),
         Incident::Monitor => strokes(PULSE),
+        Incident::Calm => strokes("M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8M12 3v2M12 19v2M3 12h2M19 12h2"),
+        Incident::Rush => strokes("M4 18l6-6 3 3 7-8M15 7h5v5"),
+        Incident::Cards => strokes("M3.5 6h17v12h-17zM3.5 10h17M7 14.5h4"),
+        Incident::Spares => icon(Sign::Copy),
         Incident::Encore => icon(Sign::Restart),
     }
 }

@@ -2,9 +2,13 @@
 
 mod board;
 mod chart;
+mod clients;
 mod controller;
 mod icons;
 mod kept;
+mod outcome;
+mod progress;
+mod rules;
 mod scorecard;
 mod search;
 mod search_panel;

@@ -1,10 +1,12 @@
 //! The scorecard: a row for each incident, why the open one failed, and the way on.
 
-use super::controller::{Controller, Msg, Overlay, drafts, hash_of};
+use super::controller::{Controller, Msg};
+use super::progress::drafts;
+use super::rules::{figure, rules};
 use super::{icons, words};
 use crate::homework::course::Part;
 use crate::i18n::{Lang, say};
-use crate::lessons::design::scorecard::{Address, Cell, Choices, Incident, Level, Reason, TARGET_PERCENT};
+use crate::lessons::design::scorecard::{Choices, Incident, Level, Reason};
 use crate::lessons::{self, abouts};
 use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::design::editor::{Tested, Trend};
@@ -44,49 +46,6 @@ pub fn lesson_link(reason: Reason, choices: Choices, lang: Lang) -> Html {
         <a data-role="lesson" href={route_to(lesson).story_hash(story)}>
             { words }
         </a>
-    }
-}
-
-/// The figure of the rule that a cell broke, or else its lower share.
-fn figure(cell: &Cell, lang: Lang) -> String {
-    match (cell.lost, cell.twice) {
-        (0, 0) => say!(lang, "{} % served", "服务率 {}%", cell.served_percent()),
-        (0, twice) => say!(lang, "{twice} charged twice", "{twice} 笔重复扣款"),
-        (lost, _) => say!(lang, "{lost} lost", "丢失 {lost} 笔"),
-    }
-}
-
-fn rule(holds: bool, words: String) -> Html {
-    let (class, sign) = if holds { ("rule rule--holds", Sign::Holds) } else { ("rule rule--broken", Sign::Close) };
-    html! { <li {class}>{ icon(sign) }{ words }</li> }
-}
-
-/// The three rules, each with its figure.
-pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
-    let (percent, Cell { lost, twice, unpaid, .. }) = (cell.served_percent(), cell);
-    let orders = say!(lang, "{} % of orders served", "{}% 的订单得到服务", cell.orders.percent());
-    let pages = say!(lang, "{} % of pages", "{}% 的页面请求", cell.pages.percent());
-    let kept = match (lost, cell.is_primary_away) {
-        (0, false) => say!(lang, "no confirmed order lost", "已确认的订单都在"),
-        (0, true) => say!(lang, "the stored orders are out of reach", "已保存的订单无法访问"),
-        _ => say!(lang, "{lost} lost", "丢失 {lost} 笔"),
-    };
-    let charged = match (twice, unpaid) {
-        (0, 0) => say!(lang, "each charged once", "每笔只扣一次款"),
-        (0, _) => say!(lang, "{unpaid} not charged", "{unpaid} 笔没有扣款"),
-        _ => say!(lang, "{twice} charged twice", "{twice} 笔重复扣款"),
-    };
-    let was = before.map_or(0, Cell::served_percent);
-    html! {
-        <ul class="rules">
-            { rule(cell.orders.percent() >= TARGET_PERCENT, orders) }
-            { rule(cell.pages.percent() >= TARGET_PERCENT, pages) }
-            <li class="rules__target">{ say!(lang, "the lower one must reach {TARGET_PERCENT} %", "较低的一项须达到 {TARGET_PERCENT}%") }</li>
-            <li class={classes!("meter", (percent < TARGET_PERCENT).then_some("meter--low"), (percent < was).then_some("meter--fallen"))} aria-hidden="true"
-                ~style={format!("--now: {percent}%; --was: {was}%; --target: {TARGET_PERCENT}%")} />
-            { rule(*lost == 0 && !cell.is_primary_away, kept) }
-            { rule(twice + unpaid == 0, charged) }
-        </ul>
     }
 }
 
@@ -156,55 +115,6 @@ impl Controller {
                 }
             </>
         }
-    }
-
-    /// What is said once every incident is passed.
-    fn outcome(&self, ctx: &Context<Self>) -> Option<Html> {
-        let (lang, editor) = (self.prefs.lang(), &self.editor);
-        if !editor.has_passed_all() || self.is_recording() || self.is_unrecorded() {
-            return None;
-        }
-        let (coins, cheapest) = (editor.choices.coins(), editor.level.cheapest()?);
-        let Some(next) = editor.level.next().filter(|_| editor.is_won()) else {
-            let words =
-                lang.pick("Everything passes, but the design is over the budget.", "全部通过，但设计超出了预算。");
-            return Some(html! { <p class="notice outcome" data-role="over">{ words }</p> });
-        };
-        let choices = if editor.is_own() { drafts().onward(next) } else { editor.choices };
-        let words = match coins <= cheapest {
-            _ if !editor.is_own() => say!(
-                lang,
-                "This design wins. It came with a link, so the win is not yours.",
-                "这个设计能过关。它来自链接，所以不算你通过。"
-            ),
-            true => say!(
-                lang,
-                "Won with {coins} coins. No design does it for less.",
-                "用 {coins} 枚金币过关。没有更省的设计了。"
-            ),
-            false => say!(
-                lang,
-                "Won with {coins} coins. It can be done with {cheapest}.",
-                "用 {coins} 枚金币过关。其实 {cheapest} 枚就够。"
-            ),
-        };
-        let onward = match next {
-            Level::OPEN => say!(lang, "Go to the open level", "进入开放关"),
-            _ => say!(lang, "Go to level {}", "进入第 {} 关", next.number()),
-        };
-        Some(html! {
-            <div class="outcome outcome--won" data-role="won">
-                <p>{ icon(Sign::Holds) }{ words }</p>
-                <a class="btn btn--primary" data-role="next-level" href={hash_of(Address::of(next, choices))}>
-                    { onward }{ icon(Sign::Onward) }
-                </a>
-                if editor.is_own() {
-                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
-                        { self.prefs.strings().more().hand_in_open }
-                    </button>
-                }
-            </div>
-        })
     }
 
     pub(super) fn cells(&self, ctx: &Context<Self>, open: Option<Incident>) -> Html {

@@ -1,6 +1,7 @@
 //! How the page is composed.
 
-use super::controller::{Controller, Msg, Overlay, drafts, hash_of, won_levels};
+use super::controller::{Controller, Msg, Overlay, hash_of};
+use super::progress::{drafts, next_brief, won_briefs, won_levels};
 use super::{chart, words};
 use crate::i18n::{Lang, Text, say};
 use crate::lessons::design::ABOUT;
@@ -59,8 +60,8 @@ impl Controller {
     }
 
     /// No level is locked, so that a lecturer can open the last.
-    fn levels(&self, is_brief: bool) -> Html {
-        let (lang, won, drafts) = (self.prefs.lang(), won_levels(), drafts());
+    fn levels(&self, is_in_bar: bool) -> Html {
+        let (lang, won, drafts) = (self.prefs.lang(), [won_levels(), won_briefs()].concat(), drafts());
         let link = |level: Level| {
             let is_won = won.contains(&level);
             let (is_here, name) = (level == self.editor.level, words::level_name(level, lang));
@@ -70,11 +71,24 @@ impl Controller {
                 <a class={classes!("level", is_won.then_some("level--won"))} href={hash_of(Address::of(level, choices))}
                     aria-current={is_here.then_some("page")} aria-label={spoken} data-level={level.name()}>
                     if is_won { { icon(Sign::Holds) } }
-                    { if is_brief && !is_here && level != Level::OPEN { level.name() } else { name } }
+                    { if is_in_bar && !is_here && level < Level::OPEN { level.name() } else { name } }
                 </a>
             }
         };
-        Level::all().map(link).collect()
+        // The bar has room for the levels or for the briefs, and for the way to the others.
+        let way_to = |level, words: &'static str| {
+            html! { <a class="level level--others" data-role="others" href={hash_of(Address::of(level, drafts.of(level)))}>{ words }</a> }
+        };
+        match (is_in_bar, self.editor.level.brief()) {
+            (false, _) => Level::all().chain(Level::briefs()).map(link).collect(),
+            (true, None) => {
+                Level::all().map(link).chain(next_brief().map(|it| way_to(it, lang.pick("Clients", "客户")))).collect()
+            }
+            (true, Some(_)) => [way_to(Level::FIRST, lang.pick("Levels", "关卡"))]
+                .into_iter()
+                .chain(Level::briefs().map(link))
+                .collect(),
+        }
     }
 
     fn refusal(&self, problem: &Text) -> Html {
@@ -100,7 +114,13 @@ impl Controller {
                     <p class="designer__level">{ words::level_name(editor.level, lang) }</p>
                     <h1 tabindex="-1">{ title }</h1>
                     { frame_warning("notice", lang) }
-                    <p>{ intro }</p>
+                    <p class="designer__story">{ intro }</p>
+                    if let Some(brief) = editor.level.brief() {
+                        <p class="designer__targets" data-role="targets">
+                            { brief.targets.words(lang) }
+                            <small>{ lang.pick(" The clients, prices and targets are invented.", "客户、价格和目标都是虚构的。") }</small>
+                        </p>
+                    }
                 </header>
                 <div class="designer__head">
                     <p data-role="news">{ self.news(lang) }</p>
@@ -121,7 +141,7 @@ impl Controller {
             return html! { <strong>{ words::hint(self.hinted(), lang) }</strong> };
         }
         let Some(earlier) = editor.earlier() else {
-            let is_foreign = !editor.is_own() && editor.level.task().is_some();
+            let is_foreign = !editor.is_own() && editor.level != Level::OPEN;
             let words = lang.pick(
                 "This design came with the link. Change it to make it yours.",
                 "这个设计来自链接。改动之后，它就是你的了。",
@@ -167,7 +187,7 @@ impl Controller {
             return String::new();
         }
         let left = editor.left_after(editor.choices).map(|left| words::left(left, lang)).unwrap_or_default();
-        let won = if editor.is_won() { lang.pick(". The level is won.", "。过关。") } else { "" };
+        let won = if editor.is_won() { lang.pick(". You have won.", "。过关。") } else { "" };
         format!("{}{}{} {left}{won}", self.count(lang), lang.pick(".", "。"), self.effects(lang))
     }
 

@@ -2,7 +2,7 @@
 
 use super::chart::overview;
 use crate::i18n::Text;
-use crate::lessons::design::scorecard::{Cell, Incident, SEED, Sentence, Trial};
+use crate::lessons::design::scorecard::{Cell, Incident, SEED, Sentence, Targets, Trial};
 use crate::ui::browser::chunks;
 use crate::ui::lesson_page::hosted::Host;
 use crate::ui::lesson_page::watching::{Comment, Commentary, Standing};
@@ -33,7 +33,7 @@ pub enum Verdict {
 
 impl Watched {
     pub fn of_cell(editor: &Editor, incident: Incident, on_standing: Callback<Standing>) -> Option<Self> {
-        let trial = Trial::of(editor.choices, incident, SEED);
+        let trial = editor.level.trial(editor.choices, incident, SEED);
         let cell = editor.fresh(incident).cloned().unwrap_or_else(|| trial.cell());
         Self::new(&trial, cell, Some(incident), on_standing)
     }
@@ -49,9 +49,12 @@ impl Watched {
         let request = account.request.unwrap_or(Text::new("the requests", "请求"));
         let told = |Sentence { step, at, node, words }| Comment { step, at, node, words };
         let drawn = judged.clone();
+        // The lesson's own lamps know only the targets of the levels.
+        let of_brief = (judged.targets != Targets::default()).then(|| judged.clone());
         let commentary = Commentary {
             heading: Text::made(format!("What happens to {}", request.en), format!("{} 的经过", request.zh)),
             on_standing,
+            lamps: of_brief.map(|cell| Callback::from(move |lang| super::rules::lamps(&cell, lang))),
             start: account.start,
             legend: Text::new(
                 "Grey dots are other messages, and each brick is a request in a queue. A busy worker has the colour of the part that it waits for. Press a part, a link or a message to add faults of your own.",
@@ -70,7 +73,9 @@ impl Watched {
         self.verdict = match standing {
             Standing::Original => Verdict::Original,
             Standing::Own => Verdict::Pending,
-            Standing::OwnEnded(_) => Verdict::Own(Trial::of_run(&**self.run.0.borrow()).cell()),
+            Standing::OwnEnded(_) => {
+                Verdict::Own(Trial::of_run(&**self.run.0.borrow()).judged_by(self.cell.targets).cell())
+            }
         };
     }
 }

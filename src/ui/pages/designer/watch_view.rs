@@ -1,7 +1,8 @@
 //! The page of a watched run: its verdict, above the lesson's stage and the account.
 
 use super::controller::{Controller, Msg};
-use super::scorecard::{lesson_link, rules};
+use super::rules::rules;
+use super::scorecard::lesson_link;
 use super::watch::{Verdict, Watched};
 use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::{Cell, Choices, Incident};

@@ -1,6 +1,7 @@
 //! The page's texts on levels, incidents, parts and choices.
 
-use crate::i18n::{Lang, say};
+use super::clients::client;
+use crate::i18n::{Lang, Text, say};
 use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need};
 use crate::ui::model::design::part::Part;
 
@@ -11,9 +12,14 @@ pub enum Hint {
     Bill,
     Nothing,
     Impossible,
+    /// A cure for one incident can be wrong for the client, so a brief has a hint of its own.
+    OfClient(&'static Text),
 }
 
 pub fn level_name(level: Level, lang: Lang) -> String {
+    if let Some(client) = client(level) {
+        return client.name.get(lang).to_owned();
+    }
     match level {
         Level::OPEN => say!(lang, "Open level", "开放关"),
         _ => say!(lang, "Level {}", "第 {} 关", level.number()),
@@ -52,6 +58,9 @@ pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
          "Here you have every part and no budget, and two more incidents. No known design passes all ten.",
          "这里有全部部件，不限预算，还多了两种事故。已知的设计都不能通过全部十项。"],
     ];
+    if let Some(client) = client(level) {
+        return (client.wish.get(lang), client.story.get(lang));
+    }
     let [title_en, title_zh, en, zh] = LEVELS[usize::from(level.number()) - 1];
     (lang.pick(title_en, title_zh), lang.pick(en, zh))
 }
@@ -81,6 +90,22 @@ pub fn incident(incident: Incident, lang: Lang) -> &'static str {
             "30 秒内，左侧的服务器和数据库联系不上右侧的，也联系不上监视器。",
         ),
         Incident::Monitor => ("The monitor, if there is one, crashes for good.", "如果有监视器，它会永久宕机。"),
+        Incident::Calm => (
+            "Nothing goes wrong. On such a day, every shop must serve 95 % or more.",
+            "一切正常。这样的日子里，任何网店的服务率都不能低于 95%。",
+        ),
+        Incident::Rush => (
+            "For 10 s, users send 200 requests a second, of which 40 are orders.",
+            "10 秒内，用户每秒发出 200 个请求，其中 40 个是订单。",
+        ),
+        Incident::Cards => (
+            "The provider declines every seventh card, and for 18 s takes over 4 s to answer. Telling a user of a declined card counts as serving them.",
+            "支付方每七张卡拒绝一张，而且 18 秒内每次答复都要 4 秒多。告知用户卡被拒，也算提供了服务。",
+        ),
+        Incident::Spares => (
+            "The first database is well, but every other database and the monitor crash for good.",
+            "第一个数据库完好，但其余的数据库和监视器都永久宕机。",
+        ),
         Incident::Encore => (
             "Zone B is offline for 10 s. Just as it returns, zone A goes for good.",
             "可用区 B 掉线 10 秒。它刚回来，可用区 A 就永久掉线。",
@@ -102,6 +127,10 @@ fn faults(incident: Incident, nth: usize) -> [&'static str; 4] {
         (Incident::Zone | Incident::Encore, 0) => ["offline first", "先掉线", "Zone B is offline", "可用区 B 掉线"],
         (Incident::Zone | Incident::Encore, _) => ["goes for good", "永久掉线", "Zone A is offline", "可用区 A 掉线"],
         (Incident::Split, _) => ["split", "分区", "The network is split", "网络分区"],
+        (Incident::Calm, _) => [""; 4],
+        (Incident::Rush, _) => ["4 × as many", "四倍客流", "Four times as many users", "用户是平时的四倍"],
+        (Incident::Cards, _) => ["declines cards", "拒绝银行卡", "The provider is slow, and declines cards", "支付方变慢，并拒绝银行卡"],
+        (Incident::Spares, _) => ["crashes", "宕机", "The spares are down", "备用部件宕机"],
         (Incident::Monitor, _) => ["crashes", "宕机", "The monitor is down", "监视器宕机"],
     }
 }
@@ -124,7 +153,7 @@ fn of_part(part: Part) -> [(&'static str, &'static str); 3] {
             ("They send 50 requests a second: 40 for pages, and 10 orders. An attempt fails if it has no answer after 1.5 s.",
              "他们每秒发出 50 个请求：40 个要页面，10 个是订单。1.5 秒没有答复，这次尝试就算失败。")],
         Part::Balancer => [("Balancer", "均衡器"), ("shares out requests", "分配请求"),
-            ("It gives the requests to the servers in turn.", "它把请求轮流交给各台服务器。")],
+            ("It gives the requests to the servers in turn. If none passes its checks, it refuses every request.", "它把请求轮流交给各台服务器。如果没有一台通过检查，它就拒绝所有请求。")],
         Part::Provider => [("Provider", "支付方"), ("charges for orders", "为订单扣款"),
             ("The payment provider charges the user for an order, whenever a server asks it to.", "服务器一请求，支付方就为订单向用户扣款。")],
         Part::Server(_) => [("Server", "服务器"), ("serves pages, takes orders", "提供页面，接收订单"),
@@ -139,8 +168,8 @@ fn of_part(part: Part) -> [(&'static str, &'static str); 3] {
             ("A second database of the same size and price, which gets a copy of every change. It serves nobody until a monitor makes it the primary.",
              "第二个数据库，规格和价格相同，会收到每一次改动的副本。监视器把它提升为主库之前，它不提供服务。")],
         Part::Monitor => [("Monitor", "监视器"), ("promotes the standby", "提升备库"),
-            ("When the primary falls silent, it makes the standby the new primary. That is called failover.",
-             "主库没有音讯时，它把备库提升为新的主库。这叫作故障切换。")],
+            ("When the primary falls silent, it makes the standby the new primary. That is called failover. It stands outside the zones, in a site that costs nothing here.",
+             "主库没有音讯时，它把备库提升为新的主库。这叫作故障切换。它放在各可用区之外，这里不计那个机房的费用。")],
         Part::Backup => [("Backup", "备份"), ("saves the orders", "另存订单"),
             ("It saves orders apart from the databases, and never deletes any.", "它在数据库之外另存订单，而且从不删除。")],
         Part::ZoneB => [("Zone B", "可用区 B"), ("a second data centre", "第二个数据中心"),
@@ -247,6 +276,7 @@ pub fn hint(hint: Hint, lang: Lang) -> String {
             "Hint: press the purse. Is there something that this shop can do without?",
             "提示：按一下钱包。有没有可以不要的东西？"
         ),
+        Hint::OfClient(hint) => say!(lang, "Hint: {}", "提示：{}", hint.get(lang)),
         Hint::Nothing => say!(lang, "Nothing has failed.", "没有未通过的项目。"),
         Hint::Impossible => say!(
             lang,

@@ -22,7 +22,7 @@ const SHRINK_RUNS: u32 = 300;
 #[derive(Serialize, Deserialize)]
 pub enum Order {
     /// One cell, so that a newer change waits for no more than that.
-    Test(Choices, Incident),
+    Test(Level, Choices, Incident),
     /// The link that hands a design in, with this seed.
     Submit(Level, Choices, u64),
     Search(Choices),
@@ -48,7 +48,7 @@ pub struct Find {
 
 #[derive(Serialize, Deserialize)]
 pub enum News {
-    Tested(Choices, Incident, Cell),
+    Tested(Level, Choices, Incident, Cell),
     Submitted(Level, Option<String>),
     /// So many runs are done; `None` once a run that loses an order is being made smaller.
     Searching(Option<u32>),
@@ -79,7 +79,9 @@ pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
     let needed = if matches!(order, Order::Search(_)) { Chunk::Whole(DESIGN) } else { Chunk::Lesson(DESIGN) };
     let Some(lesson) = needed.fetch().await.ok().and_then(|()| chunks::opening(DESIGN)) else { return false };
     tell(match order {
-        Order::Test(choices, incident) => News::Tested(choices, incident, Trial::of(choices, incident, SEED).cell()),
+        Order::Test(level, choices, incident) => {
+            News::Tested(level, choices, incident, level.trial(choices, incident, SEED).cell())
+        }
         Order::Submit(level, choices, seed) => News::Submitted(level, level.submission(choices, lesson, seed)),
         Order::Search(choices) => News::Searched([false, true].into_iter().find_map(|bad| search(choices, bad, &tell))),
     });

@@ -2,15 +2,16 @@
 
 use super::{Event, Strain, Witness};
 use crate::protocol::{Message, Note};
-use crate::scorecard::{Reason, TARGET_PERCENT};
+use crate::scorecard::{Cell, Reason, TARGET_PERCENT};
 
 /// The account of a run that passed has at most so many sentences.
 const PASSED_MAX: usize = 4;
-/// An account ends once the share served is within so many points of its lowest.
+/// An account ends once the share served is within so many points of its lowest during so many further failures.
 const NEAR_POINTS: u32 = 10;
+const FAILURES_AHEAD: usize = 100;
 
 fn is_fault(event: &Event) -> bool {
-    matches!(event, Event::Fault(input) if input.is_fault())
+    matches!(event, Event::Fault(input) if input.is_fault()) || matches!(event, Event::Rush)
 }
 
 fn is_trouble(event: &Event) -> bool {
@@ -33,13 +34,13 @@ impl Witness {
     }
 
     /// The places of the events that show a reason, in no order.
-    pub(super) fn choose(&self, reason: Option<Reason>) -> Vec<usize> {
-        let end = self.first(|it| matches!(it, Event::End { .. }));
+    pub(super) fn choose(&self, cell: &Cell) -> Vec<usize> {
+        let end = self.first(|it| matches!(it, Event::End { .. } | Event::Note(Note::ToldOfCard { .. })));
         let commit = self.last(end, |it| matches!(it, Event::Commit(_)));
         let charge = self.first(|it| matches!(it, Event::Note(Note::Charges { .. })));
         let deletion = self.first(|it| matches!(it, Event::Note(Note::Deletes { .. })));
         let deferral = self.first(|it| matches!(it, Event::Note(Note::Defers { .. })));
-        let places = match reason {
+        let places = match cell.reason {
             Some(Reason::Deleted) => {
                 vec![commit, end, deletion, self.last(None, |it| matches!(it, Event::Note(Note::Restores { .. })))]
             }
@@ -56,7 +57,15 @@ impl Witness {
                 let loss = self.last(again, |it| matches!(it, Event::Lost(..))).filter(|loss| Some(*loss) > charge);
                 vec![self.last(again, is_fault), charge, loss, repeat, again]
             }
-            Some(Reason::NotCharged) => vec![self.last(None, is_fault), commit, deferral, end],
+            Some(Reason::NotCharged) => {
+                let declined = self.first(|it| matches!(it, Event::Note(Note::DeclinesCard { .. })));
+                vec![self.last(None, is_fault), commit, deferral, end, declined]
+            }
+            Some(Reason::Gone) => vec![commit, end, self.last(None, is_fault)],
+            Some(Reason::Late) => {
+                let retry = self.last(end, |it| matches!(it, Event::Retry(_)));
+                vec![self.last(end, is_fault), self.last(retry.or(end), is_trouble), retry, commit, end]
+            }
             Some(reason) => self.of_unserved(reason, end),
             None => {
                 let all =
@@ -75,25 +84,32 @@ impl Witness {
         let strain = match reason {
             Reason::NoLease => Some(Strain::NoLease),
             Reason::WaitsForStandby | Reason::OldPrimary => Some(Strain::WaitsForStandby),
-            Reason::DatabaseBusy | Reason::NoCache | Reason::Overloaded | Reason::Storm => Some(Strain::Busy),
+            Reason::DatabaseBusy | Reason::DatabaseSmall | Reason::NoCache | Reason::Overloaded | Reason::Storm => {
+                Some(Strain::Busy)
+            }
             _ => None,
         };
         let is_cause = |place: &usize| matches!(self.all[*place].event, Event::Strain(it) if Some(it) == strain);
         let cause = (fault.unwrap_or(0)..end.unwrap_or(0)).find(is_cause);
         let mut places = vec![fault, cause, trouble, end, end.and_then(|end| self.low_point(end))];
+        let is_simultaneous = |place: &usize| {
+            is_fault(&self.all[*place].event) && fault.is_some_and(|it| self.all[it].at == self.all[*place].at)
+        };
+        // A fault of both directions of a link is told once.
+        places.extend((0..self.all.len()).filter(|_| reason != Reason::LostMessage).filter(is_simultaneous).map(Some));
         if reason == Reason::Storm {
             places.push(self.last(end, |it| matches!(it, Event::Fault(_))));
         }
         places
     }
 
-    /// Where the shop first serves about as little as it will after this place, and less than it must.
+    /// Where the shop first serves about as little as it soon will after this place, and less than it must.
     fn low_point(&self, after: usize) -> Option<usize> {
         let mut shares = self.all.iter().enumerate().skip(after).filter_map(|(place, it)| match it.event {
             Event::Served { percent } if percent < TARGET_PERCENT => Some((place, percent)),
             _ => None,
         });
-        let lowest = shares.clone().map(|(_, percent)| percent).min()?;
+        let lowest = shares.clone().take(FAILURES_AHEAD).map(|(_, percent)| percent).min()?;
         shares.find(|(_, percent)| *percent <= lowest + NEAR_POINTS).map(|(place, _)| place)
     }
 }

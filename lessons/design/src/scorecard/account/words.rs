@@ -55,6 +55,10 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
             "{who} has no receipt for {it}. It confirms the order, and will ask the provider later.",
             "{who}没有拿到{it} 的回执。它先确认订单，稍后再请支付方扣款。"
         ),
+        Note::DeclinesCard { .. } => {
+            say!(lang, "the provider declines the card of {it}.", "支付方拒绝了{it} 的银行卡。")
+        }
+        Note::ToldOfCard { .. } => say!(lang, "the user is told that the card is declined.", "用户得知银行卡被拒。"),
         Note::GoesAlone => say!(lang, "{who} stops waiting for its standby.", "{who}不再等待备库。"),
         Note::Charges { .. } => say!(lang, "the provider charges {it}.", "支付方为{it} 扣款。"),
         Note::ChargesAgain { .. } => say!(
@@ -86,6 +90,7 @@ fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> Stri
     let (it, who) = (request_name(request, lang), title(shop, told.node, lang));
     match &told.event {
         Event::Fault(input) => faults::words(world, input, told.node, &|id| title(shop, id, lang), lang),
+        Event::Rush => say!(lang, "four times as many users begin to come.", "涌来的用户变成平时的四倍。"),
         Event::Note(own) => note(world, request, *own, &who, lang),
         Event::Retry(call) => say!(
             lang,

@@ -1,0 +1,133 @@
+//! The briefs: what wins each, what only seems to, and what the page says of the winners.
+
+use crate::known::design;
+use crate::levels::designs;
+use lesson_design::scorecard::{Choice, Choices, Incident, Level, Reason, SEED, Trial};
+use testkit::seeds::share;
+
+fn brief(id: &str) -> Level {
+    Level::parse_brief(id).unwrap()
+}
+
+/// A brief run takes that of the page.
+fn seeds() -> Vec<u64> {
+    share(vec![5, 4, 3, 2, SEED])
+}
+
+/// `winners.txt` has each brief's name before each design that wins it.
+fn winners(level: Level) -> Vec<Choices> {
+    let rows = include_str!("../../winners.txt").lines().filter_map(|row| row.split_once(' '));
+    rows.filter(|(id, _)| brief(id) == level).map(|(_, words)| Choices::parse(words).unwrap()).collect()
+}
+
+#[test]
+fn every_winner_wins_on_five_seeds_and_none_is_cheaper_than_the_page_says() {
+    for level in Level::briefs() {
+        let all = winners(level);
+        assert!(all.contains(&level.solution()), "{}", level.name());
+        assert_eq!(all.iter().map(|it| it.coins()).min(), level.cheapest());
+        for (winner, seed) in all.into_iter().flat_map(|it| seeds().into_iter().map(move |seed| (it, seed))) {
+            let failed = level.incidents().iter().find(|it| !level.trial(winner, **it, seed).passes());
+            assert_eq!(failed, None, "{}: {}, seed {seed}", level.name(), winner.words(" "));
+            assert!(level.affords(winner) && level.refusal(winner).is_none());
+        }
+    }
+}
+
+/// A brief, how the design differs from its cheapest winner, and where and why that fails.
+#[rustfmt::skip]
+pub const TEMPTING: &[(&str, &str, Incident, Reason)] = &[
+    ("start-up", "backup=log key=off", Incident::Loss, Reason::ChargedTwice),
+    ("news", "checks=deep", Incident::Database, Reason::NoDatabase),
+    ("tickets", "servers=3 database=small", Incident::Rush, Reason::DatabaseSmall),
+    ("tickets", "queue=bounded", Incident::Rush, Reason::ServersBusy),
+    ("taxi", "standby=sync", Incident::Spares, Reason::WaitsForStandby),
+    ("taxi", "fencing=on", Incident::Spares, Reason::NoLease),
+    ("taxi", "retries=backoff", Incident::Loss, Reason::Late),
+    ("taxi", "failover=off", Incident::Database, Reason::Gone),
+    ("bank", "fallback=on key=on", Incident::Cards, Reason::NotCharged),
+    ("bank", "standby=semi", Incident::Encore, Reason::NotCopied),
+];
+
+pub fn tempting(id: &str, changes: &str) -> (Level, Choices) {
+    (brief(id), design(0, &format!("{} {changes}", brief(id).solution().words(" "))))
+}
+
+#[test]
+fn each_tempting_design_fails_for_its_reason_on_five_seeds() {
+    for (id, changes, incident, reason) in TEMPTING {
+        let (level, design) = tempting(id, changes);
+        for seed in seeds() {
+            assert_eq!(
+                level.trial(design, *incident, seed).cell().reason,
+                Some(*reason),
+                "{id}: {changes}, seed {seed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn winners_of_different_briefs_differ_in_four_choices() {
+    for level in Level::briefs() {
+        for other in Level::briefs().filter(|it| *it > level).flat_map(winners) {
+            assert!(winners(level).iter().all(|it| it.differences(other).count() >= 4), "{}", other.words(" "));
+        }
+    }
+}
+
+#[test]
+fn every_winner_gives_up_what_the_page_says() {
+    use Incident::{Database, Deletion, Server, Zone};
+    let given_up: [(&str, &[Incident]); 5] = [
+        ("start-up", &[Deletion, Server, Database]),
+        ("news", &[Database]),
+        ("tickets", &[Database]),
+        ("taxi", &[Server, Deletion]),
+        ("bank", &[Zone, Incident::Provider]),
+    ];
+    for (id, incidents) in given_up {
+        for winner in winners(brief(id)) {
+            assert!(incidents.iter().all(|it| !Trial::of(winner, *it, SEED).passes()), "{id}: {}", winner.words(" "));
+        }
+    }
+}
+
+#[test]
+fn the_design_of_level_8_is_wrong_where_the_page_says() {
+    let reason = |id, incident| brief(id).trial(design(8, ""), incident, SEED).cell().reason;
+    assert!(Level::briefs().all(|level| !level.is_won_by(design(8, ""))));
+    assert_eq!(reason("tickets", Incident::Rush), Some(Reason::DatabaseSmall));
+    assert_eq!(reason("taxi", Incident::Loss), Some(Reason::Late));
+    assert_eq!(reason("taxi", Incident::Spares), Some(Reason::NoLease));
+    assert_eq!(reason("bank", Incident::Cards), Some(Reason::NotCharged));
+    assert_eq!(reason("bank", Incident::Encore), Some(Reason::NotCopied));
+}
+
+/// Whether a design has the parts without which an incident of the brief must lose orders.
+fn has_the_bare_parts(design: Choices, level: Level) -> bool {
+    let keeps_all_in =
+        |incident| level.incidents().contains(&incident) && level.brief().unwrap().targets.lost_max == Some(0);
+    (!keeps_all_in(Incident::Deletion) || design.get(Choice::Backup) == 2)
+        && (!keeps_all_in(Incident::Encore) || design.get(Choice::Zones) > 1 && design.get(Choice::Standby) > 1)
+}
+
+/// Outside a long sweep, only the first brief is searched.
+#[test]
+fn no_other_design_wins() {
+    let count = if std::env::var_os("NETSPLIT_SWEEP").is_some() { usize::MAX } else { 1 };
+    let search = |level: Level| {
+        let mut incidents = level.incidents().to_vec();
+        let mut found = designs(level);
+        found.retain(|design| has_the_bare_parts(*design, level));
+        found.retain(|design| {
+            let failed = incidents.iter().position(|it| !level.trial(*design, *it, SEED).passes());
+            // The incident that stopped one design is likely to stop the next.
+            failed.inspect(|place| incidents[..=*place].rotate_right(1)).is_none()
+        });
+        found.iter().for_each(|design| println!("{} {}", level.name(), design.words(" ")));
+        found
+    };
+    let searched = || Level::briefs().take(count);
+    assert_eq!(Vec::from_iter(searched().map(search)), Vec::from_iter(searched().map(winners)));
+}

@@ -1,0 +1,77 @@
+//! What is said once every incident is passed, and the way on.
+
+use super::clients::client;
+use super::controller::{Controller, Msg, Overlay, hash_of};
+use super::progress::{drafts, next_brief};
+use super::words;
+use crate::i18n::say;
+use crate::lessons::design::scorecard::{Address, Level};
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+impl Controller {
+    pub(super) fn outcome(&self, ctx: &Context<Self>) -> Option<Html> {
+        let (lang, editor) = (self.prefs.lang(), &self.editor);
+        if !editor.has_passed_all() || self.is_recording() || self.is_unrecorded() {
+            return None;
+        }
+        let (coins, cheapest) = (editor.choices.coins(), editor.level.cheapest()?);
+        if !editor.is_won() {
+            let words =
+                lang.pick("Everything passes, but the design is over the budget.", "全部通过，但设计超出了预算。");
+            return Some(html! { <p class="notice outcome" data-role="over">{ words }</p> });
+        }
+        let words = match coins <= cheapest {
+            _ if !editor.is_own() => say!(
+                lang,
+                "This design wins. It came with a link, so the win is not yours.",
+                "这个设计能过关。它来自链接，所以不算你通过。"
+            ),
+            true => say!(
+                lang,
+                "Won with {coins} coins. No design does it for less.",
+                "用 {coins} 枚金币过关。没有更省的设计了。"
+            ),
+            false => say!(
+                lang,
+                "Won with {coins} coins. It can be done with {cheapest}.",
+                "用 {coins} 枚金币过关。其实 {cheapest} 枚就够。"
+            ),
+        };
+        let next = editor.level.next();
+        Some(html! {
+            <div class="outcome outcome--won" data-role="won">
+                <p>{ icon(Sign::Holds) }{ words }</p>
+                if let Some(client) = client(editor.level) {
+                    <div class="outcome__price" data-role="given-up">
+                        <b>{ lang.pick("What it gives up. ", "它放弃了什么：") }</b>{ client.given_up.get(lang) }
+                    </div>
+                    <div class="outcome__price">{ client.against_level_8.get(lang) }</div>
+                }
+                { next_brief().filter(|_| next == Some(Level::OPEN)).map(|brief| self.onward(brief, "next-brief")) }
+                { next.map(|next| self.onward(next, "next-level")) }
+                if editor.is_own() && editor.level.task().is_some() {
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
+                        { self.prefs.strings().more().hand_in_open }
+                    </button>
+                }
+            </div>
+        })
+    }
+
+    fn onward(&self, next: Level, role: &'static str) -> Html {
+        let lang = self.prefs.lang();
+        let choices =
+            if self.editor.is_own() || next.brief().is_some() { drafts().onward(next) } else { self.editor.choices };
+        let words = match next {
+            Level::OPEN => say!(lang, "Go to the open level", "进入开放关"),
+            _ if next.brief().is_some() => say!(lang, "A new client: {}", "新客户：{}", words::level_name(next, lang)),
+            _ => say!(lang, "Go to level {}", "进入第 {} 关", next.number()),
+        };
+        html! {
+            <a class={classes!("btn", (next != Level::OPEN).then_some("btn--primary"))} data-role={role} href={hash_of(Address::of(next, choices))}>
+                { words }{ icon(Sign::Onward) }
+            </a>
+        }
+    }
+}

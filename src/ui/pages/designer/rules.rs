@@ -1,0 +1,81 @@
+//! A cell's figures, beside their targets.
+
+use crate::i18n::{Lang, say};
+use crate::lessons::design::scorecard::{Cell, Reason};
+use crate::scene::Lamp;
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+/// The figure of the rule that a cell broke, or else its lower share.
+pub fn figure(cell: &Cell, lang: Lang) -> String {
+    match cell.reason {
+        _ if !cell.targets.allows_lost(cell.lost) => say!(lang, "{} lost", "丢失 {} 笔", cell.lost),
+        Some(Reason::ChargedTwice | Reason::NotCharged) => charges(cell, lang),
+        Some(Reason::Late) => say!(lang, "{} ms", "{} 毫秒", cell.slow_ms),
+        _ if cell.targets.orders_percent == 0 => say!(lang, "{} % of pages", "页面 {}%", cell.pages.percent()),
+        _ => say!(lang, "{} % served", "服务率 {}%", cell.served_percent()),
+    }
+}
+
+fn charges(cell: &Cell, lang: Lang) -> String {
+    match (cell.twice, cell.unpaid) {
+        (0, 0) => say!(lang, "each charged once", "每笔只扣一次款"),
+        (0, unpaid) => say!(lang, "{unpaid} not charged", "{unpaid} 笔没有扣款"),
+        (twice, _) => say!(lang, "{twice} charged twice", "{twice} 笔重复扣款"),
+    }
+}
+
+fn rule(holds: bool, words: String) -> Html {
+    let (class, sign) = if holds { ("rule rule--holds", Sign::Holds) } else { ("rule rule--broken", Sign::Close) };
+    html! { <li {class}>{ icon(sign) }{ words }</li> }
+}
+
+fn losses(cell: &Cell, lang: Lang) -> Html {
+    let words = match (cell.lost, cell.targets.lost_max) {
+        (0, _) if cell.is_primary_away && !cell.targets.needs_reachable_orders => {
+            return rule(false, say!(lang, "the stored orders are out of reach", "已保存的订单无法访问"));
+        }
+        (0, _) => say!(lang, "no confirmed order lost", "已确认的订单都在"),
+        (lost, Some(0)) => say!(lang, "{lost} lost", "丢失 {lost} 笔"),
+        (lost, Some(most)) => say!(lang, "{lost} lost (at most {most})", "丢失 {lost} 笔（最多 {most} 笔）"),
+        (lost, None) => say!(lang, "{lost} lost (allowed)", "丢失 {lost} 笔（允许）"),
+    };
+    rule(cell.targets.allows_lost(cell.lost), words)
+}
+
+/// Every rule, with its figure.
+pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
+    let Cell { targets, slow_ms, .. } = *cell;
+    let [pages, orders] = [cell.pages, cell.orders].map(|share| share.percent());
+    let target = targets.pages_percent;
+    let needed = match targets.orders_percent {
+        0 => say!(lang, "only pages count, and need {target} %", "只看页面请求，须达到 {target}%"),
+        _ => say!(lang, "the lower one must reach {target} %", "较低的一项须达到 {target}%"),
+    };
+    let slow = |most| say!(lang, "95 % within {slow_ms} ms (at most {most})", "95% 在 {slow_ms} 毫秒内（最多 {most}）");
+    let percent = cell.served_percent();
+    let was = before.map_or(0, Cell::served_percent);
+    html! {
+        <ul class="rules">
+            { rule(pages >= target, say!(lang, "{pages} % of pages", "{pages}% 的页面请求")) }
+            { rule(orders >= targets.orders_percent, say!(lang, "{orders} % of orders", "{orders}% 的订单")) }
+            <li class="rules__target">{ needed }</li>
+            <li class={classes!("meter", (percent < target).then_some("meter--low"), (percent < was).then_some("meter--fallen"))} aria-hidden="true"
+                ~style={format!("--now: {percent}%; --was: {was}%; --target: {target}%")} />
+            { losses(cell, lang) }
+            { rule(cell.twice + cell.unpaid == 0, charges(cell, lang)) }
+            { targets.slow_ms_max.map(|most| rule(targets.allows_slow(slow_ms), slow(most))) }
+        </ul>
+    }
+}
+
+/// Whether each target of a brief was met.
+pub fn lamps(cell: &Cell, lang: Lang) -> Vec<Lamp> {
+    let targets = cell.targets;
+    let lamp = |en, zh, is_met| Lamp::new(lang.pick(en, zh), Some(is_met));
+    let mut all = vec![lamp("service", "服务率", cell.serves_enough())];
+    all.extend(targets.lost_max.map(|_| lamp("storage", "保存订单", targets.allows_lost(cell.lost))));
+    all.push(lamp("payments", "扣款", cell.twice + cell.unpaid == 0));
+    all.extend(targets.slow_ms_max.map(|_| lamp("speed", "速度", targets.allows_slow(cell.slow_ms))));
+    all
+}
