@@ -80,9 +80,16 @@ pub fn source(protocols: &Path, lesson: &str) -> Result<Option<Source>, String> 
     read_with_shared(&folder, protocols).map(Some)
 }
 
-/// The source of the protocol of the lesson in this folder of `lessons/`.
+/// The source of the protocol of the lesson in this folder of `lessons/`. One that several lessons run is in the crate of
+/// the same name.
 pub fn of_lesson(lesson: &Path) -> Result<Source, String> {
-    read_with_shared(&lesson.join("src/protocol"), &lesson.join("../../crates/engine/src/protocols"))
+    let crates = lesson.join("../../crates");
+    let own = lesson.join("src/protocol");
+    let shared = crates.join(lesson.file_name().unwrap_or_default()).join("src/protocol");
+    read_with_shared(
+        if shared.is_dir() && !own.is_dir() { &shared } else { &own },
+        &crates.join("engine/src/protocols"),
+    )
 }
 
 /// The source in a folder, and after it those modules in `shared` that it names.

@@ -51,8 +51,8 @@ fn shown(html: &str) -> String {
 #[test]
 fn highlighting_changes_no_character() {
     for file in [
-        "lessons/raft/src/protocol/mod.rs",
-        "lessons/raft/src/protocol/replication.rs",
+        "crates/raft/src/protocol/mod.rs",
+        "crates/raft/src/protocol/replication.rs",
         "crates/engine/src/protocols/client.rs",
         "crates/engine/src/protocols/register.rs",
     ] {

@@ -37,7 +37,7 @@ impl<'a> Source<'a> {
         words(&self.code)
     }
 
-    /// Its path as if all crates were one, below `src`: `lessons/raft/src/protocol/log.rs` is `protocols/raft/log.rs`.
+    /// Its path as if all crates were one, below `src`: `crates/raft/src/protocol/log.rs` is `protocols/raft/log.rs`.
     /// `None` outside the product's own source.
     pub fn module(&self) -> Option<String> {
         if let Some(inside) = self.path.strip_prefix("lessons/") {
@@ -47,6 +47,9 @@ impl<'a> Source<'a> {
                 Some(inside) => format!("protocols/{lesson}/{inside}"),
                 None => format!("lessons/{lesson}/{inside}"),
             });
+        }
+        if let Some(inside) = self.path.strip_prefix("crates/raft/src/protocol/") {
+            return Some(format!("protocols/raft/{inside}"));
         }
         let crates = ["src/", "crates/engine/src/", "crates/kit/src/"];
         crates.iter().find_map(|top| self.path.strip_prefix(top)).map(str::to_owned)

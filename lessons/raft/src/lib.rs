@@ -4,7 +4,6 @@ mod asked;
 mod experiments;
 mod outlook;
 pub mod properties;
-pub mod protocol;
 #[cfg(not(target_arch = "wasm32"))]
 mod published;
 mod setup;
@@ -12,6 +11,8 @@ mod story;
 mod tasks;
 mod view;
 mod words;
+
+pub use raft::protocol;
 
 /// The lesson.
 #[derive(Copy, Clone, Debug)]

@@ -64,7 +64,8 @@
 //! [thesis]: https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.pdf
 //! [Howard and Abraham 2020]: https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/
 
-pub(crate) mod addressed;
+#[doc(hidden)]
+pub mod addressed;
 mod election;
 pub mod figures;
 mod log;

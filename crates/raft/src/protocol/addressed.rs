@@ -11,7 +11,7 @@ const KEY: Key = Key(u8::MAX);
 const TAG: u8 = 0xAD;
 
 /// The request to send a read or a write to `server`.
-pub(crate) fn to(server: NodeId, command: Command) -> Option<Command> {
+pub fn to(server: NodeId, command: Command) -> Option<Command> {
     let (writes, value) = match command {
         Command::Get { .. } => (0, 0),
         Command::Put { value, .. } => (1, value),
@@ -22,7 +22,7 @@ pub(crate) fn to(server: NodeId, command: Command) -> Option<Command> {
 }
 
 /// The server and the command of such a request.
-pub(crate) fn parts(request: Command) -> Option<(NodeId, Command)> {
+pub fn parts(request: Command) -> Option<(NodeId, Command)> {
     let Command::Cas { key: KEY, expect: Some(packed), value } = request else { return None };
     let [TAG, server, key, writes @ 0..=1] = packed.to_be_bytes() else { return None };
     let key = Key(key);
