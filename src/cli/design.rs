@@ -35,8 +35,8 @@ pub(super) fn choices() -> String {
         format!("\n  {:<9} {level}  {}", param.key, Vec::from_iter(choice.values().map(value)).join(", "))
     };
     let heading = say!(
-        "The choices, each with its first level, its values and their prices. A standby costs as much as the database.",
-        "各个选项，以及它从哪一关起可选、可取的值和价格。备库的价格与数据库相同。"
+        "The choices, each with its first level, its values and their prices. A standby costs as much as the database.\n`standby=raft` adds two copies. It and `zones=3` are only for briefs.",
+        "各个选项，以及它从哪一关起可选、可取的值和价格。备库的价格与数据库相同。\n`standby=raft` 增加两份副本；它和 `zones=3` 只能用于委托。"
     );
     heading + &String::from_iter(Choice::all().map(line))
 }

@@ -70,7 +70,13 @@ export default {
     assert.deepEqual(await failed(page), cells.filter((cell) => !cell.passed).map((cell) => cell.incident));
     assert.deepEqual(await findings(page), []);
     await role(page, 'watch').click();
-    await role(page, 'account').locator('li').nth(1).waitFor();
+    const rowsOfBricks = async (sentence) => {
+      await sentence.click();
+      await sentence.and(page.locator('[aria-current]')).waitFor();
+      return page.locator('.pile');
+    };
+    await (await rowsOfBricks(page.locator('.told').last())).nth(15).waitFor({ state: 'attached' });
+    await (await rowsOfBricks(page.locator('.told').first())).nth(1).waitFor({ state: 'detached' });
     await role(page, 'to-verdict').click();
     await page.locator(`[data-role=run][data-digest="${cells[3].digest}"]`).waitFor();
     assert.deepEqual(await findings(page), []);
@@ -127,6 +133,22 @@ export default {
     await role(page, 'to-verdict').click();
     await page.locator('.lamp--out', { hasText: 'speed' }).waitFor();
     assert.equal(await page.locator('.levels--bar .level--won').getAttribute('data-level'), 'tickets');
+  },
+
+  async 'three copies in three zones win the market, elect a leader on the stage, and end the game'(visits) {
+    const page = await opened(visits, `?brief=market&${WINNING}`, { ...PHONE, lang: 'zh' });
+    await part(page, 'standby').tap();
+    await page.locator('[name=standby][value=raft]').tap();
+    await role(page, 'done').tap();
+    await part(page, 'third-zone').tap();
+    await role(page, 'sum-up').tap();
+    await role(page, 'ending').waitFor();
+    assert.deepEqual(await findings(page), []);
+    await page.keyboard.press('Escape');
+    await page.locator('[data-role=cell][data-incident=database]').tap();
+    await role(page, 'watch').tap();
+    await role(page, 'account').getByText(/任期 2 的领导者/).tap();
+    await page.locator('[data-role=crowned]:not(:has([data-pick=node-3]))').waitFor();
   },
 
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {

@@ -41,6 +41,7 @@ mod released_scorecards;
 mod replay;
 mod session;
 mod story;
+mod story_declarations;
 mod task_conditions;
 mod tokens;
 mod verdicts;

@@ -67,7 +67,7 @@ fn long_run() -> Box<dyn Session> {
     session
 }
 
-/// The target is a ratio of at most 1.
+/// The target is a ratio of at most 1, and of at most 2 for the ten cells.
 #[wasm_bindgen_test]
 #[ignore = "a benchmark"]
 fn a_scorecard_against_300_000_steps_of_raft() {
@@ -75,6 +75,9 @@ fn a_scorecard_against_300_000_steps_of_raft() {
     let scorecard = mean_ms(3, |_| assert!(level.is_won_by(level.solution())));
     let raft = 3.0 * mean_ms(3, |_| drop(long_run()));
     console_log!("eight cells: {scorecard:.0} ms, or {:.2} times 300,000 steps of Raft", scorecard / raft);
+    let market = Level::parse_brief("market").expect("it is the last brief");
+    let with_raft = mean_ms(3, |_| assert!(market.is_won_by(market.solution())));
+    console_log!("ten cells with Raft: {with_raft:.0} ms, or {:.2} times those eight", with_raft / scorecard);
 }
 
 /// A run of 100,000 steps, or as many as the lesson allows. Requests keep it going whenever it comes to rest.

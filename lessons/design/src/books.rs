@@ -2,6 +2,7 @@
 
 use crate::protocol::{
     BALANCER, Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
+    table_to_be,
 };
 use engine::sim::{NodeId, World};
 
@@ -39,8 +40,27 @@ pub fn servers(world: &ShopWorld) -> Vec<NodeId> {
     world.protocol().design.nodes(|part| matches!(part, Part::Server(_)))
 }
 
-/// The database whose table counts: the standby, once it knows that it is promoted.
+pub fn databases(world: &ShopWorld) -> impl Iterator<Item = NodeId> + use<> {
+    (PRIMARY.0..PRIMARY.0 + world.protocol().design.databases()).map(NodeId)
+}
+
+/// Whether two of three databases can talk to each other, and are online.
+pub fn has_majority(world: &ShopWorld) -> bool {
+    databases(world).any(|one| {
+        !is_offline(world, one) && databases(world).any(|other| one < other && kit::talks(world, one, other))
+    })
+}
+
+/// The orders that the acting primary has.
+pub fn kept(world: &ShopWorld) -> Orders {
+    table_to_be(disk(world, acting_primary(world)))
+}
+
+/// The database whose table counts: the standby, once it knows that it is promoted, or Raft's latest leader.
 pub fn acting_primary(world: &ShopWorld) -> NodeId {
+    if world.protocol().design.has_raft() {
+        return databases(world).filter_map(|id| disk(world, id).leader).max().map_or(PRIMARY, |(_, leader)| leader);
+    }
     if world.protocol().design.has_failover { disk(world, STANDBY).primary() } else { PRIMARY }
 }
 
@@ -57,7 +77,7 @@ pub fn confirmed(world: &ShopWorld) -> &Orders {
 
 /// The confirmed orders that the acting primary lacks.
 pub fn lost(world: &ShopWorld) -> Orders {
-    confirmed(world).without(&disk(world, acting_primary(world)).orders)
+    confirmed(world).without(&kept(world))
 }
 
 pub fn charged(world: &ShopWorld) -> &Orders {
@@ -109,10 +129,9 @@ pub fn final_percent(world: &ShopWorld) -> Option<u32> {
     Some(of_pages.min((answered * 100).checked_div(orders)?))
 }
 
-/// The zone of a node, 0 for A and 1 for B. With one zone, all that has a side is in A.
-pub fn zone_of(world: &ShopWorld, id: NodeId) -> Option<u16> {
+fn zone_of(world: &ShopWorld, id: NodeId) -> Option<u16> {
     let design = &world.protocol().design;
-    design.part(id).side().map(|side| side * u16::from(design.has_two_zones))
+    design.zone(design.part(id))
 }
 
 pub fn zone(world: &ShopWorld, zone: u16) -> Vec<NodeId> {

@@ -20,6 +20,16 @@ pub fn outlook(world: &ShopWorld, lang: Lang) -> Outlook {
     if count_with(&|_| BALANCER) == 0 {
         return about(BALANCER, say!(lang, "The balancer reaches no server.", "均衡器联系不上任何服务器。"));
     }
+    if design.has_raft() && !books::has_majority(world) {
+        return Outlook::new(
+            None,
+            say!(
+                lang,
+                "The shop has no majority of its three databases, so no order can be stored.",
+                "三个数据库凑不出网店可用的多数派，所以订单无法保存。"
+            ),
+        );
+    }
     if count_with(&|id| books::disk(world, id).primary()) == 0 {
         let words =
             say!(lang, "No server can store an order in its primary now.", "现在没有服务器能把订单存进它的主库。");

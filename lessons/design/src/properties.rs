@@ -21,6 +21,7 @@ impl Claims for This {
     #[rustfmt::skip]
     const SAFE_OPTIONS: &'static [&'static [Setting]] = &[
         crate::setup::WINNING,
+        given![crate::setup::BOUNDED; "standby" = "raft", "backup" = "log"],
         given![crate::setup::BOUNDED; "standby" = "sync", "failover" = "on", "backup" = "snapshots", "retries" = "at-once"],
     ];
     const PROMISES: &'static [Promise] =
@@ -42,7 +43,7 @@ impl Claims for This {
                 Some(Node::Database(database)) => 48 * database.work.len(),
                 _ => 0,
             };
-            work + 8 * slot.disk.log.len() + 80 * slot.timers.len()
+            work + 8 * slot.disk.log.len() + 40 * slot.disk.raft.log.entries().len() + 80 * slot.timers.len()
         };
         world.slots().iter().map(bytes).sum::<usize>() / 200
     }
@@ -87,11 +88,12 @@ impl Monitor<Shop> for LostOrder {
     fn observe(&mut self, world: &ShopWorld, records: Records) -> Signal {
         self.is_excused = self.is_excused || self.takes_excuses && excuse(world, records).is_some();
         let is_new = confirms(records).is_some_and(|order| self.confirmed.insert(order));
-        let is_replaced = notes(records).any(|(_, note)| matches!(note, Note::TakesOver | Note::Deletes { .. }));
+        let is_replaced = notes(records)
+            .any(|(_, note)| matches!(note, Note::TakesOver | Note::Elected { .. } | Note::Deletes { .. }));
         if self.is_excused || !(is_new || is_replaced || data_loss(world, records).is_some()) {
             return Signal::Quiet;
         }
-        let lost = self.confirmed.without(&books::disk(world, books::acting_primary(world)).orders);
+        let lost = self.confirmed.without(&books::kept(world));
         lost.iter().next().map_or(Signal::Quiet, |order| {
             Signal::Hit(text!(
                 "order {order} was confirmed, and the primary lacks it",

@@ -98,17 +98,17 @@ pub static PARAMS: [Param; 20] = [
     param!("caches", one of [0, 1, 2], 1, "Caches", "缓存",
         "A cache spares the database the requests for pages.",
         "缓存替数据库挡下页面请求。"),
-    param!("standby", among ["off" "off" "关", "async" "async" "异步", "sync" "sync" "同步", "semi" "semi" "半同步"], "off",
+    param!("standby", among ["off" "off" "关", "async" "async" "异步", "sync" "sync" "同步", "semi" "semi" "半同步", "raft" "Raft" "Raft"], "off",
         "Standby", "备库",
-        "The primary confirms an order at once (async), when the standby has it (sync), or after 1 s at most (semi).",
-        "主库立即确认订单（异步）、等备库收到再确认（同步），或者最多等 1 秒（半同步）。"),
+        "The primary confirms an order at once (async), when the standby has it (sync), or after 1 s at most (semi). With Raft there are three copies, and two must have it.",
+        "主库立即确认订单（异步）、等备库收到再确认（同步），或者最多等 1 秒（半同步）。用 Raft 则有三份副本，须有两份收到。"),
     param!("failover", flag, 0, "Failover", "故障切换",
         "A monitor promotes the standby when the primary falls silent.",
         "主库没有音讯时，监视器把备库提升为主库。"),
     param!("backup", among ["off" "off" "关", "snapshots" "snapshots" "快照", "log" "log" "日志"], "off", "Backup", "备份",
         "It saves the table every 5 s, or every order in the log.",
         "每 5 秒保存一次整张表，或者保存日志里的每一笔订单。"),
-    param!("zones", one of [1, 2], 1, "Zones", "可用区",
+    param!("zones", one of [1, 2, 3], 1, "Zones", "可用区",
         "The parts in one zone go offline together.",
         "同一可用区里的部件会一起掉线。"),
     param!("fencing", flag, 0, "Fencing", "隔离旧主库",
@@ -134,8 +134,8 @@ pub static PARAMS: [Param; 20] = [
 /// A choice whose need is not met has no effect.
 fn design(params: &Params) -> Design {
     let chosen = params.of(&PARAMS);
-    let standby = chosen.place("standby", &[Standby::Off, Standby::Async, Standby::Sync, Standby::Semi]);
-    let has_failover = standby != Standby::Off && chosen.is_on("failover");
+    let standby = chosen.place("standby", &[Standby::Off, Standby::Async, Standby::Sync, Standby::Semi, Standby::Raft]);
+    let has_failover = !matches!(standby, Standby::Off | Standby::Raft) && chosen.is_on("failover");
     Design {
         servers: chosen.count("servers"),
         checks: chosen.place("checks", &[Checks::Off, Checks::Shallow, Checks::Deep]),
@@ -149,7 +149,7 @@ fn design(params: &Params) -> Design {
         standby,
         has_failover,
         backup: chosen.place("backup", &[Backup::Off, Backup::Snapshots, Backup::Log]),
-        has_two_zones: chosen.get("zones") == 2,
+        zones: chosen.count("zones"),
         has_fencing: has_failover && chosen.is_on("fencing"),
     }
 }

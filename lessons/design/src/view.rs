@@ -9,12 +9,13 @@ pub use plates::facts;
 
 use crate::DesignLesson as This;
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
-use crate::protocol::{BALANCER, PRIMARY, PROVIDER, Part, STANDBY, Shop, USERS};
+use crate::protocol::{BALANCER, Message, PRIMARY, PROVIDER, Part, STANDBY, Shop, USERS};
 use engine::checks::Watch;
 use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId};
 use kit::scene::{Chart, Lamp, NodeKind, Pictogram, Site, Tint, Zone};
 use kit::session::{Lesson, Params, Past, Picture, Sampling};
+use raft::protocol::Message::{RequestVote, RequestVoteReply};
 
 pub const WARNING: Tint = Tint(1);
 pub const ORDER: Tint = Tint(2);
@@ -73,7 +74,7 @@ impl Picture for This {
             (_, Part::Server(_)) if low == BALANCER || low == PROVIDER => true,
             (Part::Database(_), Part::Server(_) | Part::Backup) => {
                 books::disk(world, high).primary() == low
-                    || design.has_standby() && world.network().cut(PRIMARY, STANDBY).is_some()
+                    || design.databases() > 1 && world.network().cut(PRIMARY, STANDBY).is_some()
             }
             (server @ Part::Server(_), Part::Cache(place)) => server.side().map(|it| it % design.caches) == Some(place),
             _ => false,
@@ -102,17 +103,20 @@ impl Picture for This {
             let label = match (zone, is_offline) {
                 (0, false) => lang.pick("Zone A", "可用区 A"),
                 (0, true) => lang.pick("Zone A: offline", "可用区 A：掉线"),
-                (_, false) => lang.pick("Zone B", "可用区 B"),
-                (_, true) => lang.pick("Zone B: offline", "可用区 B：掉线"),
+                (1, false) => lang.pick("Zone B", "可用区 B"),
+                (1, true) => lang.pick("Zone B: offline", "可用区 B：掉线"),
+                (_, false) => lang.pick("Zone C", "可用区 C"),
+                (_, true) => lang.pick("Zone C: offline", "可用区 C：掉线"),
             };
-            (is_offline || world.protocol().design.has_two_zones).then(|| Site::new(label, nodes, is_offline))
+            (is_offline || world.protocol().design.zones > 1).then(|| Site::new(label, nodes, is_offline))
         };
-        (0..2).filter_map(site).collect()
+        (0..3).filter_map(site).collect()
     }
     fn chart(_: &ShopWorld, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
         Some(chart::chart(past, lang))
     }
     fn is_background(world: &ShopWorld, message: &InFlight<Shop>) -> bool {
-        message.payload.call().is_none_or(|call| call.request != books::followed(world))
+        let is_election = matches!(*message.payload, Message::Raft(RequestVote(_) | RequestVoteReply(_)));
+        !is_election && message.payload.call().is_none_or(|call| call.request != books::followed(world))
     }
 }

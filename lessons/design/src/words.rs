@@ -5,6 +5,7 @@ use crate::books::ShopWorld;
 use crate::protocol::{Call, Message, Note, Part, Request, Shop, Timer, Wait, is_order};
 use crate::scorecard::Choices;
 use crate::view::{FAILED, ORDER, WARNING, name};
+use ::raft::protocol as raft;
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::phrases;
@@ -33,6 +34,7 @@ pub fn wait_name(wait: Wait, lang: Lang) -> &'static str {
 
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
+    use raft::Message::{AppendEntries, PreVote, PreVoteReply, RequestVote, RequestVoteReply};
     kit::messages! { wanted, match message {
         Ask(call, _) if call.attempt > 1 => Client Asks "R" "on_message" ("try {}:", "第 {} 次：", call.attempt) + {chip(call)};
         Ask(call, _) if is_order(call.request) => Client Asks "O" "on_message" ("order", "订单") + {chip(call)};
@@ -59,6 +61,15 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Beat(_) => Periodic Asks "B" "on_message" ("heartbeat", "心跳");
         Lease(_) => Periodic Answers "L" "on_message" ("lease", "租约");
         Promoted => Control Asks "N" "on_message" ("new primary", "新主库");
+        Raft(PreVote(_)) => Vote Asks "PV" "on_message" ("would you vote?", "会投我吗？");
+        Raft(PreVoteReply(reply)) if reply.vote_granted => Vote Answers "VR" "on_message" ("would vote", "会投");
+        Raft(RequestVote(ask)) => Vote Asks "RV" "on_message" ("vote? term {}", "任期 {} 请投票", ask.term);
+        Raft(RequestVoteReply(reply)) if reply.vote_granted => Vote Answers "VR" "on_message" ("my vote", "投你一票");
+        Raft(PreVoteReply(_) | RequestVoteReply(_)) => Vote Answers "no" "on_message" ("no vote", "不投");
+        Raft(AppendEntries(append)) if append.entries.is_empty() => Periodic Asks "B" "on_message" ("heartbeat", "心跳");
+        Raft(AppendEntries(append)) => Data Asks "AE" "on_message" ("entries: {}", "{} 个条目", append.entries.len());
+        Raft(_) => Data Acks "AR" "on_message" ("reply", "答复");
+        Leads(term) => Periodic Asks "T" "on_message" ("I lead term {term}", "我领导任期 {term}");
         Fetch(_) => Periodic Asks "F" "on_message" ("what is new?", "有什么新的？");
         Copy(_, orders) => Periodic Answers "K" "on_message" ("orders: {}", "{} 笔订单", orders.count());
         Restore(orders) => Control Asks "X" "on_message" ("restore {}", "恢复 {} 笔", orders.count());
@@ -93,6 +104,9 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
         Restores { orders } => Major ("gets orders back from the backup ({orders})", "从备份恢复 {orders} 笔订单"), mark Commit;
         DeclinesCard { order } => Detail ("declines the card of order {order}", "拒绝订单 {order} 的银行卡");
         ToldOfCard { call } => Detail ("learns that the card of {} is declined", "得知{} 的银行卡被拒", of(call));
+        Stands { term } => Major ("stands for election in term {term}", "参加任期 {term} 的竞选"), mark Role;
+        Elected { term } => Major ("wins term {term}", "赢得任期 {term}"), mark Role, begins ("leader", "领导者") {WARNING};
+        Follows => Major ("becomes a follower", "成为跟随者"), mark Role, ends state;
         Declines => Detail ("ignores a request that is meant for another part", "不受理发给其他部件的请求");
     }}
 }
@@ -114,7 +128,10 @@ impl Wording for This {
         let of = |call: &Call| request_name(call.request, lang);
         phrases! { lang, match timer {
             Timer::Tick => say("periodic timer", "周期定时器"),
-            Timer::Beat => say("heartbeat timer", "心跳定时器"),
+            Timer::Raft(raft::Timer::Election) => say("election timeout", "选举超时"),
+            Timer::Raft(raft::Timer::Quorum) => say("check for a majority", "检查多数派"),
+            Timer::Raft(raft::Timer::Silence) => say("silence of the leader", "领导者没有音讯"),
+            Timer::Beat | Timer::Raft(_) => say("heartbeat timer", "心跳定时器"),
             Timer::Work => say("end of a query", "查询结束"),
             Timer::Alone => say("standby timeout", "等待备库超时"),
             Timer::Retry(call) => say("retry of {}", "重试{}", of(call)),
@@ -181,6 +198,8 @@ impl Wording for This {
         };
         match handled {
             Handled::Boot => "boot",
+            Handled::Message(Message::Raft(_)) => "replica::on_message",
+            Handled::Timer(Timer::Raft(_)) => "replica::on_timer",
             Handled::Message(_) => on_message,
             Handled::Timer(Timer::Work) => "carry_out",
             Handled::Timer(_) => on_timer,

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::room::Room;
 use super::staging::Staging;
 use super::svg::{Svg, curve, head, segment};
-use crate::scene::{SceneLink, Way};
+use crate::scene::{SceneLink, Site, Way};
 use engine::sim::NodeId;
 use std::rc::Rc;
 
@@ -26,7 +26,9 @@ pub fn draw(staging: &Staging, focus: Option<&[NodeId]>, room: &Room, layout: &L
     let is_left_out = |link: &SceneLink| {
         let is_other =
             (link.cut_ab || link.cut_ba) && focus.is_some_and(|it| !it.contains(&link.a) && !it.contains(&link.b));
-        is_other || room.absent.contains(&link.a) || room.absent.contains(&link.b)
+        // A dark site stands for the cuts round it.
+        let leaves_dark = [link.a, link.b].iter().any(|id| Site::is_dark(&staging.sites, *id)) && link.cut_ab;
+        is_other || leaves_dark || room.absent.contains(&link.a) || room.absent.contains(&link.b)
     };
     let one = |link: &SceneLink| {
         let mut class = "link".to_owned();

@@ -26,6 +26,7 @@ pub fn on_message(shop: &Shop, read: &mut u32, disk: &mut Disk, from: NodeId, me
                 disk.orders.insert(order);
             }
         }
+        Message::Leads(term) => disk.hear_of_leader(*term, from),
         // The new primary's log may differ from the old one's.
         Message::Promoted if !disk.is_promoted => (disk.is_promoted, *read) = (true, 0),
         _ => {}

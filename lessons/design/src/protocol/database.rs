@@ -1,4 +1,4 @@
-//! A database: the primary, or the standby to which it ships its log.
+//! A database: the primary, the standby to which it ships its log, or one of three that run Raft.
 //!
 //! It does one piece of work at a time. Like MySQL's, a semi-synchronous primary stops waiting for a standby that does not
 //! answer, and waits again once that has caught up.
@@ -6,6 +6,7 @@
 //! [paper]: https://dev.mysql.com/doc/refman/9.5/en/replication-semisync-interface.html
 
 use super::monitor::{AFTER_LEASE, LEASE};
+use super::replica::{self, Replica};
 use super::{Backup, Call, Disk, Entry, Message, Note, Orders, PRIMARY, STANDBY, Shop, Standby, Timer, Variant};
 use super::{about, is_order};
 use engine::sim::{Cx, Micros, NodeId};
@@ -38,6 +39,8 @@ pub struct Database {
     /// Whether a semi-synchronous primary has stopped waiting for its standby.
     pub(crate) is_alone: bool,
     lease_until: Micros,
+    /// With three copies.
+    pub(crate) replica: Option<Box<Replica>>,
 }
 
 fn length(disk: &Disk) -> u32 {
@@ -45,25 +48,16 @@ fn length(disk: &Disk) -> u32 {
 }
 
 /// Writes a change to the log and to the table.
-fn append(disk: &mut Disk, entry: Entry) {
+pub(super) fn append(disk: &mut Disk, entry: Entry) {
     disk.log.push(entry);
-    match entry {
-        Entry::Order(order) => _ = disk.orders.insert(order),
-        Entry::DeleteAll => disk.orders = Orders::default(),
-    }
+    disk.orders.apply(entry);
 }
 
 /// An order that comes again is not stored again.
-fn store(disk: &mut Disk, order: u32) {
+pub(super) fn store(disk: &mut Disk, order: u32) {
     if !disk.orders.contains(order) {
         append(disk, Entry::Order(order));
     }
-}
-
-/// The deletion is an entry like any other, so the standby repeats it.
-pub fn delete(disk: &mut Disk, cx: &mut Cx<Shop>) {
-    cx.note(Note::Deletes { orders: disk.orders.count() });
-    append(disk, Entry::DeleteAll);
 }
 
 fn is_synchronous(shop: &Shop, disk: &Disk) -> bool {
@@ -86,7 +80,7 @@ fn copy(shop: &Shop, disk: &Disk, read: u32) -> Orders {
 
 impl Database {
     /// The first lease counts from the start of the run, as the monitor's first wait does.
-    pub(super) fn boot(shop: &Shop, cx: &mut Cx<Shop>) -> Self {
+    pub(super) fn boot(shop: &Shop, disk: &mut Disk, cx: &mut Cx<Shop>) -> Self {
         if cx.me() == PRIMARY && shop.design.has_failover {
             cx.arm(Timer::Beat, Micros::ZERO);
         }
@@ -94,11 +88,15 @@ impl Database {
             cx.arm(Timer::Tick, SHIP_EVERY);
         }
         let since = if shop.variants.has(Variant::LeaseAtRestart) { cx.monotonic() } else { Micros::ZERO };
-        Self { lease_until: since + LEASE, ..Self::default() }
+        let replica = shop.design.has_raft().then(|| Box::new(Replica::boot(shop, disk, cx)));
+        Self { lease_until: since + LEASE, replica, ..Self::default() }
     }
 
     /// Whether it acts as the primary at this time of its clock. With fencing, the first primary needs a lease for that.
     pub(crate) fn serves(&self, shop: &Shop, disk: &Disk, me: NodeId, now: Micros) -> bool {
+        if let Some(replica) = &self.replica {
+            return replica.leads();
+        }
         let needs_lease = shop.design.has_fencing && me == PRIMARY && !shop.variants.has(Variant::IgnoresLease);
         disk.primary() == me && (!needs_lease || now < self.lease_until)
     }
@@ -106,6 +104,17 @@ impl Database {
     /// Whether an order has waited for the standby far longer than usual.
     pub(crate) fn is_stalled(&self, now: Micros) -> bool {
         self.uncommitted.front().is_some_and(|order| now > order.since + BEAT_EVERY)
+    }
+
+    /// The deletion is an entry like any other, so the other copies repeat it.
+    pub(super) fn delete(&mut self, shop: &Shop, disk: &mut Disk, cx: &mut Cx<Shop>) {
+        let orders = replica::table_to_be(disk).count();
+        match &mut self.replica {
+            Some(replica) if replica.leads() => replica.propose(shop, disk, &[Entry::DeleteAll], cx),
+            None if disk.primary() == cx.me() => append(disk, Entry::DeleteAll),
+            _ => return cx.note(Note::Declines),
+        }
+        cx.note(Note::Deletes { orders });
     }
 
     pub(super) fn on_message(
@@ -119,6 +128,10 @@ impl Database {
         match *message {
             Message::Probe if self.serves(shop, disk, cx.me(), cx.monotonic()) => cx.send(from, Message::Healthy),
             Message::Probe => {}
+            Message::Raft(_) if !replica::is_work(disk, message) => {
+                self.carry_out(shop, disk, from, message.clone(), cx)
+            }
+            Message::Raft(_) if self.work.iter().any(|(_, queued)| replica::covers(queued, message)) => {}
             Message::Lease(sent_at) => {
                 let since = if shop.variants.has(Variant::LeaseFromArrival) { cx.monotonic() } else { sent_at };
                 self.lease_until = self.lease_until.max(since + LEASE);
@@ -159,6 +172,9 @@ impl Database {
                     Self::begin_work(shop, cx);
                 }
             }
+            (Timer::Raft(timer), _) => {
+                self.replica.iter_mut().for_each(|replica| replica.on_timer(shop, disk, timer, cx))
+            }
             _ if disk.is_promoted => {}
             (Timer::Beat, Some(monitor)) => {
                 cx.send(monitor, Message::Beat(cx.monotonic()));
@@ -185,8 +201,17 @@ impl Database {
 
     fn carry_out(&mut self, shop: &Shop, disk: &mut Disk, from: NodeId, message: Message, cx: &mut Cx<Shop>) {
         let serves = self.serves(shop, disk, cx.me(), cx.monotonic());
-        match message {
-            Message::Query(call) if serves && is_order(call.request) => {
+        match (message, &mut self.replica) {
+            (Message::Raft(message), Some(replica)) => replica.on_message(shop, disk, from, &message, cx),
+            (Message::Query(call), Some(replica)) if serves && is_order(call.request) => {
+                replica.order(shop, disk, from, call, cx)
+            }
+            (Message::Restore(orders), Some(replica)) if serves => {
+                let missing = orders.without(&replica::table_to_be(disk));
+                cx.note(Note::Restores { orders: missing.count() });
+                replica.propose(shop, disk, &Vec::from_iter(missing.iter().map(Entry::Order)), cx);
+            }
+            (Message::Query(call), None) if serves && is_order(call.request) => {
                 store(disk, call.request);
                 let order = Uncommitted { end: length(disk), server: from, call, since: cx.monotonic() };
                 self.uncommitted.push_back(order);
@@ -195,16 +220,16 @@ impl Database {
                 }
                 self.commit(shop, disk, cx);
             }
-            Message::Query(call) => cx.send(from, Message::Queried(call, serves)),
+            (Message::Query(call), _) => cx.send(from, Message::Queried(call, serves)),
             // A standby that has been promoted no longer listens to the old primary.
-            Message::Ship(start, entries) if !disk.is_promoted && start <= length(disk) => {
+            (Message::Ship(start, entries), None) if !disk.is_promoted && start <= length(disk) => {
                 let known = (length(disk) - start) as usize;
                 entries.into_iter().skip(known).for_each(|entry| append(disk, entry));
                 cx.send(from, Message::Holds(length(disk)));
             }
-            Message::Fetch(read) => cx.send(from, Message::Copy(length(disk), copy(shop, disk, read))),
+            (Message::Fetch(read), _) => cx.send(from, Message::Copy(length(disk), copy(shop, disk, read))),
             // A standby's log must stay a copy of the primary's.
-            Message::Restore(orders) if disk.primary() == cx.me() || shop.is_first_edition => {
+            (Message::Restore(orders), None) if disk.primary() == cx.me() || shop.is_first_edition => {
                 cx.note(Note::Restores { orders: orders.without(&disk.orders).count() });
                 orders.iter().for_each(|order| store(disk, order));
             }

@@ -1,6 +1,6 @@
 //! A design: the parts of a shop and their settings. It also numbers the nodes.
 
-use super::{PRIMARY, STANDBY};
+use super::PRIMARY;
 use engine::sim::NodeId;
 
 /// How the balancer checks its servers.
@@ -41,6 +41,8 @@ pub enum Standby {
     Sync,
     /// When the standby has it, or after a second.
     Semi,
+    /// When two of three copies have it.
+    Raft,
 }
 
 /// What the backup copies.
@@ -68,7 +70,7 @@ pub struct Design {
     pub has_failover: bool,
     pub backup: Backup,
     /// No handler reads it: it only decides which nodes an outage of a zone strikes.
-    pub has_two_zones: bool,
+    pub zones: u16,
     /// Only with failover.
     pub has_fencing: bool,
 }
@@ -87,7 +89,7 @@ pub enum Part {
 }
 
 impl Part {
-    /// Its side, 0 for A and 1 for B. At least half of several servers are beside the primary, so that a split between
+    /// Its side, from 0 for A. At least half of several servers are beside the primary, so that a split between
     /// the sides matters.
     pub fn side(self) -> Option<u16> {
         match self {
@@ -101,11 +103,28 @@ impl Part {
 
 impl Design {
     pub fn has_standby(&self) -> bool {
-        self.standby != Standby::Off
+        self.databases() == 2
+    }
+
+    pub fn has_raft(&self) -> bool {
+        self.standby == Standby::Raft
+    }
+
+    pub fn databases(&self) -> u16 {
+        match self.standby {
+            Standby::Off => 1,
+            Standby::Raft => 3,
+            _ => 2,
+        }
+    }
+
+    /// The zone of a part, from 0 for A. One whose side has no zone of its own is in A.
+    pub fn zone(&self, part: Part) -> Option<u16> {
+        part.side().map(|side| if side < self.zones { side } else { 0 })
     }
 
     pub fn server(&self, place: u16) -> NodeId {
-        NodeId(STANDBY.0 + u16::from(self.has_standby()) + place)
+        NodeId(PRIMARY.0 + self.databases() + place)
     }
 
     pub fn cache(&self, place: u16) -> NodeId {

@@ -2,6 +2,7 @@
 
 use super::Orders;
 use engine::sim::{Micros, NodeId};
+use raft::protocol::Term;
 use serde::{Deserialize, Serialize};
 
 /// Every fifth request is an order. Five shares no factor with any number of servers, or one would get all the orders.
@@ -61,6 +62,10 @@ pub enum Message {
     Restore(Orders),
     /// The card of this order is declined. It goes from the provider all the way to the user.
     Declined(Call),
+    /// Between three databases.
+    Raft(raft::protocol::Message),
+    /// The sender leads them in this term.
+    Leads(Term),
 }
 
 impl Message {
@@ -91,6 +96,7 @@ pub enum Timer {
     Receipt(NodeId, Call),
     /// The same for a card that it has declined.
     Refusal(NodeId, Call),
+    Raft(raft::protocol::Timer),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -200,4 +206,12 @@ pub enum Note {
     ToldOfCard {
         call: Call,
     },
+    /// One of three databases asks for votes.
+    Stands {
+        term: Term,
+    },
+    Elected {
+        term: Term,
+    },
+    Follows,
 }

@@ -16,10 +16,11 @@
 //! # Why it is safe
 //! Only some designs are. With a key, the provider remembers each order on disk, so it charges none twice. Without
 //! failover, the primary's disk has every confirmed order. With failover, the standby has them all only if the primary
-//! always waits for it. With fencing, the primary's lease ends before the monitor promotes the standby.
+//! always waits for it. With fencing, the primary's lease ends before the monitor promotes the standby. With three
+//! copies, an order is confirmed once Raft has committed it, so every later leader has it.
 //!
 //! # What is decided here
-//! - There is one failover in a run, and no way back.
+//! - With a standby, there is one failover in a run, and no way back.
 //! - An order that was reported as failed may have been stored and charged.
 //! - The sizes and times are invented, so that an overload takes seconds.
 
@@ -33,6 +34,7 @@ mod message;
 mod monitor;
 mod orders;
 mod provider;
+mod replica;
 mod server;
 mod users;
 
@@ -42,6 +44,7 @@ pub(crate) use database::Database;
 pub(crate) use design::{Backup, Checks, Design, Part, Payment, Retries, Standby};
 pub(crate) use message::{Call, Entry, Message, Note, ORDER_EVERY, Request, Timer, Wait, is_order};
 pub(crate) use orders::Orders;
+pub(crate) use replica::table_to_be;
 pub(crate) use server::{Server, WORKERS};
 pub(crate) use users::{GAP, RUSH_TIMES, Users};
 
@@ -132,12 +135,21 @@ pub struct Disk {
     pub(crate) is_rush: Option<bool>,
     /// The provider.
     pub(crate) declines_cards: bool,
+    /// One of three databases: Raft's own state, and the index of the last entry that has changed the table.
+    pub(crate) raft: raft::protocol::Disk,
+    pub(crate) applied: raft::protocol::Index,
+    /// The latest leader that a server or the backup has heard of, with its term. A database notes only its own wins.
+    pub(crate) leader: Option<(raft::protocol::Term, NodeId)>,
 }
 
 impl Disk {
     /// The primary, as far as this node knows.
     pub(crate) fn primary(&self) -> NodeId {
-        if self.is_promoted { STANDBY } else { PRIMARY }
+        self.leader.map_or(if self.is_promoted { STANDBY } else { PRIMARY }, |(_, leader)| leader)
+    }
+
+    fn hear_of_leader(&mut self, term: raft::protocol::Term, leader: NodeId) {
+        self.leader = self.leader.max(Some((term, leader)));
     }
 }
 
@@ -165,7 +177,7 @@ impl Protocol for Shop {
             Part::Users => Node::Users(Users::boot(self, disk, cx)),
             Part::Balancer => Node::Balancer(Balancer::boot(self, cx)),
             Part::Provider => Node::Provider,
-            Part::Database(_) => Node::Database(Database::boot(self, cx)),
+            Part::Database(_) => Node::Database(Database::boot(self, disk, cx)),
             Part::Server(_) => Node::Server(Server::boot(self, cx)),
             Part::Cache(_) => Node::Cache(Cache::boot(cx)),
             Part::Monitor => Node::Monitor(monitor::boot(self, cx)),
@@ -177,7 +189,7 @@ impl Protocol for Shop {
         match node {
             Node::Users(users) => users.on_message(self, disk, message, cx),
             Node::Balancer(balancer) => balancer.on_message(self, from, message, cx),
-            Node::Server(server) => server.on_message(self, disk, message, cx),
+            Node::Server(server) => server.on_message(self, disk, from, message, cx),
             Node::Cache(cache) => cache.on_message(from, message, cx),
             Node::Database(database) => database.on_message(self, disk, from, message, cx),
             Node::Provider => provider::on_message(self, disk, from, message, cx),
@@ -203,7 +215,7 @@ impl Protocol for Shop {
         match (node, request) {
             (Node::Users(users), Request::Order) => users.order(disk, cx),
             (Node::Users(_), Request::Open | Request::Close) => users::admit(request == Request::Open, disk, cx),
-            (Node::Database(_), Request::Delete) if disk.primary() == cx.me() => database::delete(disk, cx),
+            (Node::Database(database), Request::Delete) => database.delete(self, disk, cx),
             (Node::Users(_), Request::Rush | Request::EndRush) => disk.is_rush = Some(request == Request::Rush),
             (Node::Provider, Request::DeclineCards) => disk.declines_cards = true,
             (Node::Backup(_), Request::Restore) => backup::restore(disk, cx),

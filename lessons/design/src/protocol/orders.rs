@@ -1,5 +1,6 @@
 //! A set of orders.
 
+use super::Entry;
 use super::message::ORDER_EVERY;
 use serde::Serialize;
 
@@ -14,6 +15,13 @@ fn place(order: u32) -> (usize, u32) {
 }
 
 impl Orders {
+    pub fn apply(&mut self, entry: Entry) {
+        match entry {
+            Entry::Order(order) => _ = self.insert(order),
+            Entry::DeleteAll => *self = Self::default(),
+        }
+    }
+
     fn word(&self, at: usize) -> u32 {
         self.0.get(at).copied().unwrap_or(0)
     }

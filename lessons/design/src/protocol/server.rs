@@ -5,7 +5,7 @@
 //! [paper]: https://sigops.org/s/conferences/hotos/2021/papers/hotos21-s11-bronson.pdf
 
 use super::{BALANCER, Call, Checks, Disk, Message, Note, PROVIDER, Payment, Shop, Timer, Wait, is_order};
-use engine::sim::{Cx, Micros};
+use engine::sim::{Cx, Micros, NodeId};
 use litemap::LiteMap;
 use std::collections::VecDeque;
 
@@ -45,12 +45,20 @@ impl Server {
         shop.design.payment == Payment::Breaker && self.timeouts >= BREAKER_TIMEOUTS
     }
 
-    pub(super) fn on_message(&mut self, shop: &Shop, disk: &mut Disk, message: &Message, cx: &mut Cx<Shop>) {
+    pub(super) fn on_message(
+        &mut self,
+        shop: &Shop,
+        disk: &mut Disk,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Cx<Shop>,
+    ) {
         let work = message.call().and_then(|call| self.workers.get(&call)).copied();
         match (message, work) {
             (&Message::Ask(call, page), _) => self.admit(shop, disk, call, page, cx),
             (Message::Probe, _) if shop.design.checks == Checks::Deep => cx.send(disk.primary(), Message::Probe),
             (Message::Probe | Message::Healthy, _) => cx.send(BALANCER, Message::Healthy),
+            (&Message::Leads(term), _) => disk.hear_of_leader(term, from),
             (Message::Promoted, _) => disk.is_promoted = true,
             (&Message::Got(call, true), Some((_, Wait::Cache))) => self.answer(shop, disk, call, true, cx),
             (&Message::Got(call, false), Some((page, Wait::Cache))) => self.query(disk, call, page, cx),

@@ -64,11 +64,15 @@ enum Event {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Strain {
     NoLease,
+    NoMajority,
     WaitsForStandby,
     Busy,
 }
 
 fn strain(world: &ShopWorld, primary: NodeId) -> Option<Strain> {
+    if world.protocol().design.has_raft() && !books::has_majority(world) {
+        return Some(Strain::NoMajority);
+    }
     let database = books::database(world, primary)?;
     if primary == PRIMARY && !books::serves(world, primary) {
         Some(Strain::NoLease)
@@ -143,9 +147,13 @@ impl Witness {
             Note::Ended { call, is_served: false } if call.request != self.request => {
                 return Some(Event::Served { percent: books::served_percent(world)? });
             }
-            Note::GoesAlone | Note::Promotes | Note::TakesOver | Note::Deletes { .. } | Note::Restores { .. } => {
-                self.request
-            }
+            Note::Stands { .. }
+            | Note::Elected { .. }
+            | Note::GoesAlone
+            | Note::Promotes
+            | Note::TakesOver
+            | Note::Deletes { .. }
+            | Note::Restores { .. } => self.request,
             Note::Ended { call, .. }
             | Note::ToldOfCard { call }
             | Note::NoServer { call }

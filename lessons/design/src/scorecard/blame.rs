@@ -137,6 +137,12 @@ impl Blame {
     /// The world is that at the end of the run.
     pub fn explain(&self, breach: Breach, judge: &Judge, world: &ShopWorld) -> Finding {
         match breach {
+            // A copy that is left may have the orders, so the story is that of the missing majority.
+            Breach::Lost if judge.is_all_gone(world) && world.protocol().design.has_raft() => {
+                let failure = self.failures.iter().find(|it| it.trouble.reason == Reason::NoMajority);
+                let gone = Finding::of(Reason::Gone, books::confirmed(world).iter().last());
+                failure.map_or(gone, |it| Finding { trouble: it.trouble, request: Some(it.request) })
+            }
             Breach::Lost if judge.is_all_gone(world) => {
                 Finding::of(Reason::Gone, books::confirmed(world).iter().last())
             }

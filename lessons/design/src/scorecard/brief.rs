@@ -49,4 +49,12 @@ pub(super) static BRIEFS: &[Brief] = &[
         targets: Targets { pages_percent: 40, orders_percent: 0, slow_ms_max: Some(1_500), ..Targets::USUAL },
         cheapest: "servers=2 payment=timeout queue=bounded standby=sync failover=on backup=log zones=2",
     },
+    Brief {
+        id: "market",
+        budget: 31,
+        incidents: &Incident::ALL,
+        targets: Targets::USUAL,
+        cheapest: "servers=2 checks=deep retries=backoff key=on payment=breaker fallback=on queue=bounded caches=2 \
+            standby=raft backup=log zones=3",
+    },
 ];

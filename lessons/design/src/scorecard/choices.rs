@@ -26,7 +26,7 @@ pub enum Choice {
 use Choice::*;
 
 /// Each choice, the first level that offers it, and its lowest value with the price of that and of each further one.
-/// A standby costs as much as the database.
+/// Each further copy costs as much as the database.
 #[rustfmt::skip]
 const TABLE: [(Choice, u8, u8, &[u8]); 14] = [
     (Servers,  1, 1, &[3, 6, 9, 12]),
@@ -38,12 +38,15 @@ const TABLE: [(Choice, u8, u8, &[u8]); 14] = [
     (Queue,    4, 0, &[0, 0]),
     (Database, 4, 0, &[3, 6]),
     (Caches,   4, 0, &[0, 2, 4]),
-    (Standby,  5, 0, &[0, 0, 0, 0]),
+    (Standby,  5, 0, &[0, 0, 0, 0, 0]),
     (Failover, 5, 0, &[0, 1]),
     (Backup,   6, 0, &[0, 1, 2]),
-    (Zones,    7, 1, &[0, 2]),
+    (Zones,    7, 1, &[0, 2, 4]),
     (Fencing,  8, 0, &[0, 1]),
 ];
+
+/// The value of [`Standby`] for three copies.
+pub const RAFT: u8 = 4;
 
 impl Choice {
     pub fn all() -> impl Iterator<Item = Self> {
@@ -65,7 +68,7 @@ impl Choice {
     }
 }
 
-/// A choice whose value means nothing unless another is at least so high.
+/// A choice whose value means nothing unless another is within a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Need {
     pub choice: Choice,
@@ -73,14 +76,16 @@ pub struct Need {
     /// The highest value of the choice that is possible without.
     without: u8,
     least: u8,
+    most: u8,
 }
 
 /// In an order in which dropping one choice can only break the later needs.
-const NEEDS: [Need; 4] = [
-    Need { choice: Fallback, without: 0, other: Payment, least: 1 },
-    Need { choice: Caches, without: 1, other: Servers, least: 2 },
-    Need { choice: Failover, without: 0, other: Standby, least: 1 },
-    Need { choice: Fencing, without: 0, other: Failover, least: 1 },
+const NEEDS: [Need; 5] = [
+    Need { choice: Fallback, without: 0, other: Payment, least: 1, most: 2 },
+    Need { choice: Caches, without: 1, other: Servers, least: 2, most: 4 },
+    Need { choice: Failover, without: 0, other: Standby, least: 1, most: 3 },
+    Need { choice: Zones, without: 2, other: Standby, least: RAFT, most: RAFT },
+    Need { choice: Fencing, without: 0, other: Failover, least: 1, most: 1 },
 ];
 
 impl Need {
@@ -90,6 +95,9 @@ impl Need {
             Fallback => Text::new("A fallback needs a timeout or a breaker.", "降级需要先有超时或熔断。"),
             Caches => Text::new("A second cache needs a second server.", "第二个缓存需要先有第二台服务器。"),
             Failover => Text::new("Failover needs a standby.", "故障切换需要先有备库。"),
+            Zones => {
+                Text::new("A third zone needs a third copy of the database.", "第三个可用区需要先有第三份数据库副本。")
+            }
             _ => Text::new("Fencing needs failover.", "隔离旧主库需要先有故障切换。"),
         }
     }
@@ -97,7 +105,7 @@ impl Need {
     /// The same with the settings that it is about.
     pub(super) fn refusal(self) -> Text {
         let (choice, other) = (self.choice.param(), self.other.param());
-        let values = (self.least..self.other.values().end).map(|value| other.word(value.into()));
+        let values = (self.least..=self.most).map(|value| other.word(value.into()));
         let (values, chosen) = (values.collect::<Vec<_>>().join("|"), choice.word(i64::from(self.without) + 1));
         let (choice, other) = (choice.key, other.key);
         text!("`{choice}={chosen}` needs `{other}={values}`", "`{choice}={chosen}` 需要 `{other}={values}`")
@@ -140,6 +148,10 @@ impl Choices {
         self.0[choice as usize]
     }
 
+    pub fn has_raft(self) -> bool {
+        self.get(Standby) == RAFT
+    }
+
     /// The same design with one of [`Choice::values`].
     pub fn with(mut self, choice: Choice, value: u8) -> Self {
         self.0[choice as usize] = value.clamp(choice.values().start, choice.values().end - 1);
@@ -155,7 +167,7 @@ impl Choices {
     }
 
     fn lacks(self, need: &Need) -> bool {
-        self.get(need.choice) > need.without && self.get(need.other) < need.least
+        self.get(need.choice) > need.without && !(need.least..=need.most).contains(&self.get(need.other))
     }
 
     pub fn unmet(self) -> impl Iterator<Item = Need> {
@@ -165,6 +177,7 @@ impl Choices {
     /// What a choice costs in this design.
     pub fn price(self, choice: Choice) -> u8 {
         match (choice, self.get(choice) - choice.values().start) {
+            (Standby, RAFT) => 2 * self.price(Database),
             (Standby, 1..) => self.price(Database),
             (_, place) => TABLE[choice as usize].3[usize::from(place)],
         }

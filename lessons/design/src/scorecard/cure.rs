@@ -34,7 +34,8 @@ const SEMI_OR_SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2] }
 const SEMI: Remedy = Remedy { choice: Choice::Standby, values: &[3] };
 const FAILOVER: Remedy = Remedy { choice: Choice::Failover, values: &[1] };
 const BACKUP_OF_LOG: Remedy = Remedy { choice: Choice::Backup, values: &[2] };
-const SECOND_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[2] };
+const SECOND_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[2, 3] };
+const THIRD_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[3] };
 const FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[1] };
 const NO_FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[0] };
 
@@ -60,6 +61,7 @@ impl Reason {
             Self::NoDatabase | Self::Gone => &[ANY_STANDBY, FAILOVER],
             Self::CutOffServer => &[DEEP_CHECKS, BACKOFF],
             Self::SlowFailover => &[BACKOFF, BOUNDED_QUEUE],
+            Self::NoMajority => &[THIRD_ZONE],
             Self::NoLease => &[NO_FENCING],
             Self::WaitsForStandby => &[SEMI, BACKOFF],
             Self::TooFewWorkers | Self::TooSlow => &[BOUNDED_QUEUE, BACKOFF, SECOND_SERVER],
@@ -81,6 +83,7 @@ impl Cure {
     pub fn story(self, choices: Choices) -> (&'static str, &'static str) {
         match self.choice {
             Choice::Servers => ("redundancy", "spare"),
+            Choice::Zones if self.value > 2 => ("raft", "election"),
             Choice::Zones => ("redundancy", "two-of-three"),
             Choice::Checks => ("load-balancing", "health"),
             // These users retry already. What they lack is the wait.

@@ -72,6 +72,14 @@ impl Incident {
                 "This shop has no cache, so there was nothing to crash.",
                 "这家网店没有缓存，所以没有任何部件宕机。",
             )),
+            Split if choices.has_raft() => Some(lang.pick(
+                "The third database is cut off from the left side, as a monitor would be.",
+                "第三个数据库像监视器一样，与左侧断开。",
+            )),
+            Monitor if choices.has_raft() => Some(lang.pick(
+                "This shop has no monitor, so its third database crashes instead.",
+                "这家网店没有监视器，所以宕机的是第三个数据库。",
+            )),
             Monitor if choices.get(Choice::Failover) == 0 => Some(lang.pick(
                 "This shop has no monitor, so there was nothing to crash.",
                 "这家网店没有监视器，所以没有任何部件宕机。",
@@ -118,7 +126,7 @@ impl Incident {
             Provider => vec![Input::node(PROVIDER, NodeFault::Slow(Micros::from_s(2)))],
             Cache => crashes(design.nodes(|part| matches!(part, Part::Cache(_)))),
             Database => crashes(vec![PRIMARY]),
-            Monitor => crashes(design.monitor().into_iter().collect()),
+            Monitor => crashes(design.nodes(|part| matches!(part, Part::Monitor | Part::Database(2)))),
             Deletion => {
                 let restores = design.backup().map(|backup| ask(backup, &Request::Restore));
                 return (vec![ask(PRIMARY, &Request::Delete)], restores.into_iter().collect());
@@ -127,16 +135,15 @@ impl Incident {
             Split => {
                 let side = |part: Part| match part {
                     Part::Cache(_) => None,
-                    Part::Monitor => Some(1),
+                    Part::Monitor | Part::Database(2) => Some(1),
                     _ => part.side(),
                 };
                 vec![Input::Partition([0, 1].map(|own| design.nodes(|part| side(part) == Some(own))).into())]
             }
             // Zone B goes first. With one zone, everything is in A.
             Zone | Encore => {
-                let zone = |part: Part| part.side().map(|side| side * u16::from(design.has_two_zones));
                 let offline = Some(u16::from(nth == 0));
-                let groups = [true, false].map(|is_in| design.nodes(|part| (zone(part) == offline) == is_in));
+                let groups = [true, false].map(|is_in| design.nodes(|part| (design.zone(part) == offline) == is_in));
                 Vec::from_iter((!groups[0].is_empty()).then(|| Input::Partition(groups.into())))
             }
         };

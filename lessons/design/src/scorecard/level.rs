@@ -1,7 +1,7 @@
 //! The levels. Each adds an incident, some choices and some coins.
 
 use super::brief::{BRIEFS, Brief};
-use super::{Choices, Incident, SEED, Targets, Trial};
+use super::{Choice, Choices, Incident, SEED, Targets, Trial};
 use engine::i18n::{Text, text};
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +25,7 @@ pub struct Level(u8);
 
 impl Level {
     pub const FIRST: Self = Self(1);
-    /// It has every part, no budget, and two more incidents. No known design passes them all.
+    /// It has every part of the levels, no budget, and two more incidents. No known design passes them all.
     pub const OPEN: Self = Self(9);
 
     /// The eight, and the open level.
@@ -137,9 +137,18 @@ impl Level {
         })
     }
 
+    /// The values that it offers for a choice. Only briefs have a third copy and a third zone.
+    pub fn values(self, choice: Choice) -> core::ops::Range<u8> {
+        let all = choice.values();
+        let lacks_last = self.brief().is_none() && matches!(choice, Choice::Standby | Choice::Zones);
+        all.start..all.end - u8::from(lacks_last)
+    }
+
     /// The same design without the choices of later levels.
     pub fn restricted(self, choices: Choices) -> Choices {
         let start = Choices::default();
+        let choices =
+            Choice::all().fold(choices, |design, it| design.with(it, design.get(it).min(self.values(it).end - 1)));
         let later = choices.differences(start).filter(|choice| choice.level() > self.0);
         later.fold(choices, |design, choice| design.with(choice, start.get(choice))).pruned()
     }
@@ -153,6 +162,10 @@ impl Level {
                 "`{key}` can be chosen from level {first} on, and this is level {this}",
                 "`{key}` 从第 {first} 关起才能选，而这是第 {this} 关"
             ));
+        }
+        if let Some(choice) = Choice::all().find(|it| !self.values(*it).contains(&choices.get(*it))) {
+            let chosen = format!("{}={}", choice.param().key, choice.param().word(choices.get(choice).into()));
+            return Some(text!("`{chosen}` can be chosen only in a brief", "`{chosen}` 只能在委托中选用"));
         }
         choices.unmet().next().map(|need| need.refusal())
     }

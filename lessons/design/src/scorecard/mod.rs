@@ -21,7 +21,7 @@ pub use account::{Account, Fault, Sentence};
 pub use address::Address;
 pub use brief::Brief;
 pub use cell::{Cell, SAMPLE_EVERY, Sample};
-pub use choices::{Choice, Choices, Need};
+pub use choices::{Choice, Choices, Need, RAFT};
 pub use cure::Cure;
 pub use incident::{CLOSES, Incident, JUDGED};
 pub use judge::Share;

@@ -48,7 +48,7 @@ pub enum Reason {
     OldPrimary,
     /// The parts that a server uses all work, but its workers cannot keep up.
     TooFewWorkers,
-    /// The orders are on a database that is out of reach at the end. Only briefs have this reason and the next three.
+    /// The orders are on a database that is out of reach at the end. Only briefs have this reason and those below.
     Gone,
     /// Enough was served, but orders took too long.
     Late,
@@ -56,6 +56,8 @@ pub enum Reason {
     ServersBusy,
     /// A rush is too much for the database.
     DatabaseSmall,
+    /// Two of three copies are away.
+    NoMajority,
 }
 
 use Reason::*;
@@ -117,6 +119,11 @@ impl Cell {
                 lang,
                 "The backup lacked the newest of the deleted orders, so {lost} lost.",
                 "被删的订单中，最新的那些不在备份里，结果丢失了 {lost} 笔已确认的订单。"
+            ),
+            Deleted if choices.has_raft() => say!(
+                lang,
+                "All three copies agreed on the deletion, so {lost} lost.",
+                "三份副本一致执行了删除，结果丢失了 {lost} 笔已确认的订单。"
             ),
             Deleted if choices.get(Choice::Standby) > 0 => say!(
                 lang,
@@ -263,6 +270,14 @@ fn of_database(reason: Reason, choices: Choices) -> Option<Words> {
         CutOffServer => (
             "Some servers could not reach a working primary. The balancer did not check for that, and kept sending them requests.",
             "有些服务器联系不上可用的主库。均衡器不检查这一点，仍然一直把请求发给它们。",
+        ),
+        NoMajority => (
+            "Two of the three databases were away. The one that was left was no majority, so it served nobody.",
+            "三个数据库中有两个失联。剩下的一个凑不成多数派，所以不提供任何服务。",
+        ),
+        SlowFailover if choices.has_raft() => (
+            "Servers had no working database until a leader had been elected.",
+            "选出领导者之前，服务器没有可用的数据库。",
         ),
         SlowFailover => (
             "Servers had no working primary until the standby had taken over.",

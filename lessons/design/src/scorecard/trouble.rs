@@ -105,6 +105,9 @@ pub fn held_up_by(world: &ShopWorld, server: NodeId, wait: Wait) -> Option<Reaso
 /// What keeps the database from answering a server, apart from its load.
 pub fn with_database(world: &ShopWorld, server: NodeId) -> Option<Reason> {
     let primary = books::disk(world, server).primary();
+    if world.protocol().design.has_raft() {
+        return with_raft(world, server);
+    }
     let monitor = world.protocol().design.monitor();
     let has_missed_takeover =
         primary != books::acting_primary(world) && monitor.is_some_and(|monitor| is_cut(world, monitor, server));
@@ -121,6 +124,18 @@ pub fn with_database(world: &ShopWorld, server: NodeId) -> Option<Reason> {
         }
         _ => Reason::NoDatabase,
     })
+}
+
+fn with_raft(world: &ShopWorld, server: NodeId) -> Option<Reason> {
+    if !books::has_majority(world) {
+        Some(Reason::NoMajority)
+    } else if has_working_primary(world, server) {
+        None
+    } else if reachable_servers(world).into_iter().any(|other| has_working_primary(world, other)) {
+        Some(Reason::CutOffServer)
+    } else {
+        Some(Reason::SlowFailover)
+    }
 }
 
 /// What follows if a server does not get its pages from a cache.

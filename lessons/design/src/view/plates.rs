@@ -8,6 +8,7 @@ use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
 use kit::session::NodeFacts;
 use kit::{NOBODY, arc, row};
+use raft::protocol::Role;
 
 /// A count that is marked as bad unless it is zero.
 fn trouble(id: &'static str, label: &'static str, count: u32) -> Fact {
@@ -115,7 +116,16 @@ fn server(world: &ShopWorld, id: NodeId, server: &Server, lang: Lang, facts: &mu
 fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (disk, running) = (books::disk(world, id), books::database(world, id));
     facts.tint(DATABASE);
-    if world.protocol().design.has_standby() {
+    if let Some(replica) = running.and_then(|it| it.replica.as_ref()) {
+        let role = match replica.role() {
+            Role::Leader => lang.pick("leader", "领导者"),
+            Role::Follower => lang.pick("follower", "跟随者"),
+            Role::PreCandidate | Role::Candidate => lang.pick("seeks votes", "正在拉票"),
+        };
+        facts.role(role).crowned(replica.leads()).tint(if replica.leads() { WARNING } else { DATABASE });
+        facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Raft(raft::protocol::Timer::Election))));
+        facts.inspect(|| [row("currentTerm", disk.raft.current_term.to_string(), true)]);
+    } else if world.protocol().design.has_standby() {
         let (serves, has_failed_over) = (books::serves(world, id), books::acting_primary(world) != PRIMARY);
         let role = match (id == PRIMARY, has_failed_over) {
             (true, true) => lang.pick("old primary", "旧主库"),

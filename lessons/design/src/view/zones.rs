@@ -15,7 +15,7 @@ fn line(nodes: impl IntoIterator<Item = NodeId>, wide: Spot, tall: Spot) -> Zone
 
 pub fn zones(shop: &Shop) -> Vec<Zone> {
     let design = &shop.design;
-    let is_small = !design.has_standby() && design.backup().is_none() && design.caches < 2 && !design.has_two_zones;
+    let is_small = design.databases() == 1 && design.backup().is_none() && design.caches < 2 && design.zones == 1;
     let mut zones = if is_small { small(design, shop.followed > 0) } else { with_sides(design) };
     zones.retain(|zone| !zone.nodes.is_empty());
     zones
@@ -42,7 +42,8 @@ fn small(design: &Design, is_watched: bool) -> Vec<Zone> {
 
 /// Side A is on the left and side B on the right. A phone has a fourth row for the monitor and the backup.
 fn with_sides(design: &Design) -> Vec<Zone> {
-    let (middle, low) = if design.has_failover || design.backup().is_some() { (0.29, 0.71) } else { (0.5, 1.0) };
+    let (middle, low) =
+        if design.has_failover || design.has_raft() || design.backup().is_some() { (0.29, 0.71) } else { (0.5, 1.0) };
     let mut zones = vec![line([USERS, BALANCER, PROVIDER], row(0.0, 1.0, 0.0, 180.0, 1), row(0.0, 1.0, 0.0, 110.0, 0))];
     for side in [0, 1] {
         let x = |left: f64| if side == 0 { left } else { 1.0 - left };
@@ -57,8 +58,11 @@ fn with_sides(design: &Design) -> Vec<Zone> {
         let database = of_side(|part| matches!(part, Part::Database(_)));
         zones.push(line(database, row(x(0.23), x(0.23), 1.0, 176.0, 2), row(x(0.265), x(0.265), low, 102.0, 1)));
     }
+    let third = design.nodes(|part| part == Part::Database(2));
+    zones.push(line(third, row(0.5, 0.5, 1.0, 150.0, 1), row(0.1, 0.1, 1.0, 140.0, 0)));
+    let backup_x = if design.has_raft() { 0.9 } else { 0.1 };
     // These two are in neither zone.
     zones.push(line(design.monitor(), row(0.5, 0.5, 1.0, 150.0, 0), row(0.9, 0.9, 1.0, 130.0, 0)));
-    zones.push(line(design.backup(), row(0.5, 0.5, 0.5, 150.0, 0), row(0.1, 0.1, 1.0, 130.0, 0)));
+    zones.push(line(design.backup(), row(0.5, 0.5, 0.5, 150.0, 0), row(backup_x, backup_x, 1.0, 130.0, 0)));
     zones
 }

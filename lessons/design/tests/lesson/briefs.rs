@@ -47,6 +47,9 @@ pub const TEMPTING: &[(&str, &str, Incident, Reason)] = &[
     ("taxi", "failover=off", Incident::Database, Reason::Gone),
     ("bank", "fallback=on key=on", Incident::Cards, Reason::NotCharged),
     ("bank", "standby=semi", Incident::Encore, Reason::NotCopied),
+    ("taxi", "standby=raft failover=off", Incident::Spares, Reason::NoMajority),
+    ("market", "zones=2", Incident::Zone, Reason::NoMajority),
+    ("market", "backup=off", Incident::Deletion, Reason::Deleted),
 ];
 
 pub fn tempting(id: &str, changes: &str) -> (Level, Choices) {
@@ -79,7 +82,8 @@ fn winners_of_different_briefs_differ_in_four_choices() {
 #[test]
 fn every_winner_gives_up_what_the_page_says() {
     use Incident::{Database, Deletion, Server, Zone};
-    let given_up: [(&str, &[Incident]); 5] = [
+    let given_up: [(&str, &[Incident]); 6] = [
+        ("market", &[Incident::Spares, Incident::Rush, Incident::Cards]),
         ("start-up", &[Deletion, Server, Database]),
         ("news", &[Database]),
         ("tickets", &[Database]),
@@ -104,11 +108,14 @@ fn the_design_of_level_8_is_wrong_where_the_page_says() {
     assert_eq!(reason("bank", Incident::Encore), Some(Reason::NotCopied));
 }
 
-/// Whether a design has the parts without which an incident of the brief must lose orders.
+/// Whether a design has the parts without which an incident of the brief must fail.
 fn has_the_bare_parts(design: Choices, level: Level) -> bool {
     let keeps_all_in =
         |incident| level.incidents().contains(&incident) && level.brief().unwrap().targets.lost_max == Some(0);
-    (!keeps_all_in(Incident::Deletion) || design.get(Choice::Backup) == 2)
+    // Loss takes retries with a key, and a slow provider takes the fallback.
+    let takes_all_orders = [Choice::Retries, Choice::Key, Choice::Fallback].iter().all(|it| design.get(*it) > 0);
+    (level != brief("market") || takes_all_orders)
+        && (!keeps_all_in(Incident::Deletion) || design.get(Choice::Backup) == 2)
         && (!keeps_all_in(Incident::Encore) || design.get(Choice::Zones) > 1 && design.get(Choice::Standby) > 1)
 }
 

@@ -47,7 +47,10 @@ fn only_the_first_submission_of_a_run_is_judged() {
 pub fn designs(level: Level) -> Vec<Choices> {
     let mut all = vec![Choices::default()];
     for choice in Choice::all().filter(|choice| choice.level() <= level.number()) {
-        all = all.into_iter().flat_map(|design| choice.values().map(move |value| design.with(choice, value))).collect();
+        all = all
+            .into_iter()
+            .flat_map(|design| level.values(choice).map(move |value| design.with(choice, value)))
+            .collect();
     }
     all.retain(|design| level.refusal(*design).is_none() && level.affords(*design));
     all

@@ -6,6 +6,7 @@ mod claims;
 mod known;
 mod levels;
 mod reasons;
+mod three_copies;
 
 testkit::lesson_tests!(
     lesson_design::ENTRY,

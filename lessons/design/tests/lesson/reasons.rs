@@ -25,7 +25,7 @@ impl Case {
         let level = levels[random.below(levels.len() as u64) as usize];
         let mut design = Choices::default();
         for choice in Choice::all() {
-            let values = choice.values();
+            let values = level.values(choice);
             design = design.with(choice, values.start + random.below(values.len() as u64) as u8);
         }
         Self { level, incident, design: level.restricted(design) }
@@ -82,7 +82,7 @@ impl Case {
             Reason::DatabaseBusy | Reason::WaitsForCache => loses_cache && self.passes_without_a_fault(),
             Reason::TooFewWorkers => self.passes_without_a_fault(),
             // Only briefs have these.
-            Reason::Gone | Reason::Late | Reason::ServersBusy | Reason::DatabaseSmall => false,
+            Reason::Gone | Reason::Late | Reason::ServersBusy | Reason::DatabaseSmall | Reason::NoMajority => false,
             // It names no cause.
             Reason::TooSlow => false,
         }

@@ -47,7 +47,7 @@ pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
             (if ZoneB.is_in(choices) { 23.0 } else { 91.0 }, &[ZoneB]),
             (42.0, &[Server(3), Server(2), Server(1), Server(4)]),
             (69.0, &[Cache(1), Database, Standby, Cache(2)]),
-            (91.0, &[Backup, Monitor]),
+            (91.0, if choices.has_raft() { &[ZoneC, ThirdCopy, Backup] } else { &[Backup, Monitor] }),
         ],
     };
     let mut plates = Vec::new();
@@ -61,6 +61,9 @@ pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
             let x = match part {
                 ZoneB => 100.0 - COLUMN / 2.0,
                 Users if row.len() == 2 => 50.0 - 100.0 / 3.0,
+                ZoneC => COLUMN / 2.0,
+                ThirdCopy => 50.0 - COLUMN / 2.0,
+                Backup if choices.has_raft() => 50.0 + COLUMN / 2.0,
                 Balancer => 50.0,
                 _ => 50.0 + step * (f64::from(place) - (slots.len() - 1) as f64 / 2.0),
             };
@@ -75,8 +78,8 @@ fn sends(from: Plate, to: Plate, choices: Choices) -> bool {
     use Part::*;
     match (from.part, to.part) {
         _ if from.is_ghost => false,
-        (Users, Balancer) | (Balancer, Server(_)) | (Database, Standby | Monitor | Backup) => true,
-        (Standby, Monitor) => !to.is_ghost,
+        (Users, Balancer) | (Balancer, Server(_)) | (Database, Standby | ThirdCopy | Monitor | Backup) => true,
+        (Standby, Monitor | ThirdCopy) => !to.is_ghost,
         (Server(_), Provider | Database) => true,
         (Server(_), Cache(nth)) if to.is_ghost => nth == 1 || from.part.side() == to.part.side(),
         (Server(_), Cache(_)) => choices.get(Choice::Caches) == 1 || from.part.side() == to.part.side(),

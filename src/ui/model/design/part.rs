@@ -1,6 +1,6 @@
 //! The parts of the drawing: what each lets the learner choose, and what buying or removing it does.
 
-use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need, ShopPart};
+use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need, RAFT, ShopPart};
 use serde::{Deserialize, Serialize};
 
 /// Servers and caches are counted from 1.
@@ -16,6 +16,9 @@ pub enum Part {
     Monitor,
     Backup,
     ZoneB,
+    /// It comes with the choice of Raft.
+    ThirdCopy,
+    ZoneC,
 }
 
 impl From<ShopPart> for Part {
@@ -25,7 +28,8 @@ impl From<ShopPart> for Part {
             ShopPart::Balancer => Self::Balancer,
             ShopPart::Provider => Self::Provider,
             ShopPart::Database(0) => Self::Database,
-            ShopPart::Database(_) => Self::Standby,
+            ShopPart::Database(1) => Self::Standby,
+            ShopPart::Database(_) => Self::ThirdCopy,
             ShopPart::Server(place) => Self::Server(place as u8 + 1),
             ShopPart::Cache(place) => Self::Cache(place as u8 + 1),
             ShopPart::Monitor => Self::Monitor,
@@ -45,6 +49,8 @@ impl Part {
             Self::Monitor => Some((Choice::Failover, 1)),
             Self::Backup => Some((Choice::Backup, 1)),
             Self::ZoneB => Some((Choice::Zones, 2)),
+            Self::ThirdCopy => Some((Choice::Standby, RAFT)),
+            Self::ZoneC => Some((Choice::Zones, 3)),
         }
     }
 
@@ -54,7 +60,14 @@ impl Part {
 
     /// Whether it is the next of its kind that this level sells.
     pub fn is_for_sale(self, level: Level, choices: Choices) -> bool {
-        self.existence()
+        let fits = match self {
+            Self::ThirdCopy => false,
+            Self::Monitor => !choices.has_raft(),
+            Self::ZoneC => choices.has_raft(),
+            _ => true,
+        };
+        fits && self
+            .existence()
             .is_some_and(|(choice, least)| choice.level() <= level.number() && choices.get(choice) + 1 == least)
     }
 
@@ -74,14 +87,14 @@ impl Part {
             Self::Standby => &[Choice::Standby],
             Self::Monitor => &[Choice::Fencing],
             Self::Backup => &[Choice::Backup],
-            Self::Cache(_) | Self::ZoneB => &[],
+            Self::Cache(_) | Self::ZoneB | Self::ThirdCopy | Self::ZoneC => &[],
         };
         all.iter().copied().filter(|choice| choice.level() <= level.number()).collect()
     }
 
     /// The values of one of its choices, without the one that would remove it.
-    pub fn values(self, choice: Choice) -> impl Iterator<Item = u8> {
-        choice.values().filter(move |value| self.existence().is_none_or(|it| it.0 != choice || *value >= it.1))
+    pub fn values(self, level: Level, choice: Choice) -> impl Iterator<Item = u8> {
+        level.values(choice).filter(move |value| self.existence().is_none_or(|it| it.0 != choice || *value >= it.1))
     }
 
     /// The coins that are spent on it. What all servers share has a coin of its own, so that equal servers cost the same.
@@ -91,7 +104,8 @@ impl Part {
             Self::Server(_) => own(Choice::Servers) / choices.get(Choice::Servers),
             Self::Cache(_) => own(Choice::Caches) / choices.get(Choice::Caches).max(1),
             Self::Monitor => own(Choice::Failover) + own(Choice::Fencing),
-            Self::ZoneB => own(Choice::Zones),
+            Self::ZoneB | Self::ZoneC => own(Choice::Zones) / (choices.get(Choice::Zones) - 1).max(1),
+            Self::Standby | Self::ThirdCopy => own(Choice::Database),
             _ => self.settings(Level::OPEN).into_iter().map(own).sum(),
         }
     }
@@ -126,8 +140,8 @@ impl Part {
             Incident::Provider | Incident::Cards => self == Self::Provider,
             Incident::Cache => matches!(self, Self::Cache(_)),
             Incident::Database | Incident::Deletion => self == Self::Database,
-            Incident::Monitor => self == Self::Monitor,
-            Incident::Spares => matches!(self, Self::Standby | Self::Monitor),
+            Incident::Monitor => matches!(self, Self::Monitor | Self::ThirdCopy),
+            Incident::Spares => matches!(self, Self::Standby | Self::Monitor | Self::ThirdCopy),
             Incident::Calm | Incident::Zone | Incident::Split | Incident::Encore => false,
         }
     }

@@ -123,12 +123,12 @@ fn removing_a_part_takes_along_what_needed_it() {
     assert_eq!(Part::Monitor.bought(start).unwrap_err().other, Choice::Standby);
     assert_eq!(chosen(start, Choice::Fallback, 1).unwrap_err().other, Choice::Payment);
     assert_eq!(chosen(all, Choice::Payment, 0).unwrap().get(Choice::Fallback), 0);
-    assert_eq!(Vec::from_iter(Part::Standby.values(Choice::Standby)), [1, 2, 3]);
+    assert_eq!(Vec::from_iter(Part::Standby.values(Level::OPEN, Choice::Standby)), [1, 2, 3]);
 }
 
 #[test]
 fn the_drawing_offers_each_choice_of_its_level_and_adds_up_to_the_bill() {
-    for level in Level::all() {
+    for level in Level::all().chain(Level::briefs()) {
         let dearest = Choice::all().fold(Choices::default(), |all, it| all.with(it, it.values().end - 1));
         for choices in [Choices::default(), level.solution(), level.restricted(dearest)] {
             let all = plates(level, choices);
@@ -139,11 +139,12 @@ fn the_drawing_offers_each_choice_of_its_level_and_adds_up_to_the_bill() {
                 let meets = |other: &super::drawing::Plate| other.y == one.y && (other.x - one.x).abs() < COLUMN - 0.1;
                 assert!(!all[..place].iter().any(meets) && (COLUMN / 2.0..=100.0 - COLUMN / 2.0).contains(&one.x));
                 let is_joined = wires(&all, choices).iter().any(|(from, to)| from == one || to == one);
-                assert!(is_joined || one.part == Part::ZoneB, "{one:?}");
+                assert!(is_joined || matches!(one.part, Part::ZoneB | Part::ZoneC), "{one:?}");
                 assert!(!one.part.is_new(level) || level != Level::OPEN);
             }
         }
-        let (all, full) = (plates(level, level.restricted(dearest)), level.restricted(dearest));
+        let full = level.restricted(dearest.with(Choice::Standby, 3));
+        let all = plates(level, full);
         for choice in Choice::all() {
             let removes = |part: Part| part.removed(level, full).is_some_and(|it| it.get(choice) != full.get(choice));
             let is_offered = all.iter().any(|it| it.part.settings(level).contains(&choice) || removes(it.part));

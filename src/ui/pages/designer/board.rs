@@ -25,6 +25,8 @@ fn id(part: Part) -> String {
         Part::Monitor => "monitor".to_owned(),
         Part::Backup => "backup".to_owned(),
         Part::ZoneB => "zone".to_owned(),
+        Part::ThirdCopy => "third-copy".to_owned(),
+        Part::ZoneC => "third-zone".to_owned(),
     }
 }
 
@@ -87,6 +89,7 @@ impl Controller {
         let (all, has_zones) = (plates(level, choices), Part::ZoneB.is_in(choices));
         let zone_of = |plate: &Plate| match plate.part {
             Part::ZoneB => Some(1),
+            Part::ThirdCopy if !Part::ZoneC.is_in(choices) => Some(0),
             part => part.side().filter(|_| has_sides(level)).map(|side| side * u8::from(has_zones)),
         };
         let group = |zone: Option<u8>| -> Html {
@@ -123,6 +126,9 @@ impl Controller {
         html! {
             <div aria-hidden="true">
                 <div class="region"><b>{ first }</b>{ tag(1) }</div>
+                if self.editor.choices.has_raft() {
+                    <div class={classes!("region", if Part::ZoneC.is_in(self.editor.choices) { "region--c" } else { "region--annex" })} />
+                }
                 if has_zones { <div class="region region--b">{ tag(0) }</div> }
                 if is_shown && incident == Incident::Split { <div class="rift-line"><span class="tag">{ words::fault(incident, 0, lang) }</span></div> }
             </div>
@@ -149,7 +155,7 @@ impl Controller {
             icons::tint(part),
             is_ghost.then_some("part--ghost"),
             fault.is_some().then_some("part--struck"),
-            (part == Part::ZoneB).then_some("part--zone"),
+            matches!(part, Part::ZoneB | Part::ZoneC).then_some("part--zone"),
             (self.has_hint && matches!(self.hinted(), Hint::Cure(cure) if Part::hinted(cure) == part))
                 .then_some("part--hinted")
         );
@@ -221,7 +227,7 @@ impl Controller {
                     if price > 0 { { coin(price, lang) } }
                 </span>
                 { for settings.iter().map(setting) }
-                if settings.is_empty() && part != Part::ZoneB { <span class="part__remark">{ " " }{ words::job(part, lang) }</span> }
+                if settings.is_empty() && !matches!(part, Part::ZoneB | Part::ZoneC) { <span class="part__remark">{ " " }{ words::job(part, lang) }</span> }
             </>
         }
     }

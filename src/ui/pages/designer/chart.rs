@@ -50,7 +50,7 @@ fn series(
     until: Micros,
     lang: Lang,
 ) -> Vec<(&'static str, &'static str, Vec<u32>)> {
-    if !cell.targets.allows_lost(cell.lost) && cell.reason != Some(Reason::Gone) {
+    if !cell.targets.allows_lost(cell.lost) && !matches!(cell.reason, Some(Reason::Gone | Reason::NoMajority)) {
         let (confirmed, lost) = (totals(cell, CONFIRMED, until), totals(cell, LOST, until));
         let kept = confirmed.iter().zip(lost).map(|(all, lost)| all - lost).collect();
         return vec![

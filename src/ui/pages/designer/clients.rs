@@ -123,4 +123,25 @@ static CLIENTS: &[Client] = &[
             "第 8 关的设计太贵。它的降级会确认永远收不到款的订单；它的主库还会独自继续，因而可能丢单。",
         ),
     },
+    Client {
+        brief: "market",
+        name: Text::new("Market", "电商平台"),
+        wish: Text::new("“Survive everything.”", "“什么都得扛住。”"),
+        story: Text::new(
+            "“We run a large market, and can neither close nor lose an order. We hear that a standby has a further way to copy now.”",
+            "“我们经营大型电商平台，既不能停业，也不能丢单。听说备库多了一种复制方式。”",
+        ),
+        hint: Text::new(
+            "begin with level 8’s cures. How many copies, in how many zones, leave a majority when one zone goes?",
+            "先用上第 8 关的对策。要有几份副本、放在几个可用区，才能在失去一个可用区后仍有多数派？",
+        ),
+        given_up: Text::new(
+            "No other client could afford it. It would also fail the tickets’ rush and the bank’s declined cards, and stop when the taxi’s spares crash.",
+            "别的客户都买不起它。它也过不了票务的抢购和银行的拒付；打车公司的备用部件一宕机，它还会停业。",
+        ),
+        against_level_8: Text::new(
+            "Level 8’s design has two copies, so when one is away it must stop or risk orders.",
+            "第 8 关的设计只有两份副本，一份失联时，就只能停业，或者冒险丢单。",
+        ),
+    },
 ];

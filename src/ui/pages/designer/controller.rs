@@ -32,6 +32,7 @@ pub enum Overlay {
     Bill,
     Share,
     HandIn,
+    Ending,
 }
 
 pub enum Msg {

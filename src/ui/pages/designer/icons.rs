@@ -13,7 +13,7 @@ pub fn tint(part: Part) -> &'static str {
     match part {
         Part::Server(_) => "tint-3",
         Part::Cache(_) => "tint-4",
-        Part::Database | Part::Standby => "tint-5",
+        Part::Database | Part::Standby | Part::ThirdCopy => "tint-5",
         Part::Provider => "tint-7",
         _ => "tint-0",
     }
@@ -26,10 +26,10 @@ pub fn part(part: Part) -> Html {
         Part::Provider => strokes("M4 9l8-5 8 5zM4 20h16M7 12v5M12 12v5M17 12v5"),
         Part::Server(_) => strokes("M4 5h16v6H4zM4 13h16v6H4zM7.5 8h.01M7.5 16h.01"),
         Part::Cache(_) => strokes(CACHE),
-        Part::Database | Part::Standby => icon(Sign::Disk),
+        Part::Database | Part::Standby | Part::ThirdCopy => icon(Sign::Disk),
         Part::Monitor => strokes(PULSE),
         Part::Backup => strokes("M6 18V6q0-2 2-2h10v16H8q-2 0-2-2t2-2h10M10 8h5M10 11.5h5"),
-        Part::ZoneB => strokes(BUILDING),
+        Part::ZoneB | Part::ZoneC => strokes(BUILDING),
     };
     html! { <span class="disc">{ drawn }</span> }
 }

@@ -4,6 +4,7 @@ mod board;
 mod chart;
 mod clients;
 mod controller;
+mod ending;
 mod icons;
 mod kept;
 mod outcome;

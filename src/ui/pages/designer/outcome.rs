@@ -50,6 +50,11 @@ impl Controller {
                 }
                 { next_brief().filter(|_| next == Some(Level::OPEN)).map(|brief| self.onward(brief, "next-brief")) }
                 { next.map(|next| self.onward(next, "next-level")) }
+                if next.is_none() {
+                    <button type="button" class="btn btn--primary" data-role="sum-up" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::Ending))}>
+                        { lang.pick("The end: what each cure cost", "结语：每种对策的代价") }
+                    </button>
+                }
                 if editor.is_own() && editor.level.task().is_some() {
                     <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
                         { self.prefs.strings().more().hand_in_open }
@@ -59,7 +64,7 @@ impl Controller {
         })
     }
 
-    fn onward(&self, next: Level, role: &'static str) -> Html {
+    pub(super) fn onward(&self, next: Level, role: &'static str) -> Html {
         let lang = self.prefs.lang();
         let choices =
             if self.editor.is_own() || next.brief().is_some() { drafts().onward(next) } else { self.editor.choices };

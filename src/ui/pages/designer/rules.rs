@@ -9,6 +9,7 @@ use yew::prelude::*;
 /// The figure of the rule that a cell broke, or else its lower share.
 pub fn figure(cell: &Cell, lang: Lang) -> String {
     match cell.reason {
+        Some(Reason::NoMajority) => say!(lang, "no majority", "没有多数派"),
         _ if !cell.targets.allows_lost(cell.lost) => say!(lang, "{} lost", "丢失 {} 笔", cell.lost),
         Some(Reason::ChargedTwice | Reason::NotCharged) => charges(cell, lang),
         Some(Reason::Late) => say!(lang, "{} ms", "{} 毫秒", cell.slow_ms),
@@ -36,6 +37,9 @@ fn losses(cell: &Cell, lang: Lang) -> Html {
             return rule(false, say!(lang, "the stored orders are out of reach", "已保存的订单无法访问"));
         }
         (0, _) => say!(lang, "no confirmed order lost", "已确认的订单都在"),
+        (lost, _) if cell.is_primary_away && cell.targets.needs_reachable_orders => {
+            say!(lang, "{lost} orders out of reach for good", "{lost} 笔订单永久无法访问")
+        }
         (lost, Some(0)) => say!(lang, "{lost} lost", "丢失 {lost} 笔"),
         (lost, Some(most)) => say!(lang, "{lost} lost (at most {most})", "丢失 {lost} 笔（最多 {most} 笔）"),
         (lost, None) => say!(lang, "{lost} lost (allowed)", "丢失 {lost} 笔（允许）"),

@@ -5,6 +5,7 @@ use super::scorecard::{is_reachable, route_to};
 use super::search::Search;
 use super::work::{FoundFault, SEARCH_RUNS};
 use crate::i18n::say;
+use crate::lessons::design::scorecard::Level;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
@@ -45,11 +46,12 @@ impl Controller {
                 if matches!(search, Search::Found(_) | Search::Nothing) {
                     <p data-role="last-words">
                         { lang.pick(
-                            "With two copies, a shop that loses one must either stop or risk orders. With three copies and a majority, it need do neither. ",
-                            "只有两份副本时，失去一份，网店就只能停业，或者冒险丢单。有三份副本和多数派，就两样都不必。",
+                            "With two copies, a shop that loses one must either stop or risk orders. With three copies and a majority, it need do neither, and the last client can pay for three. ",
+                            "只有两份副本时，失去一份，网店就只能停业，或者冒险丢单。有三份副本和多数派，就两样都不必；最后一位客户买得起三份。",
                         ) }
                         <a href={raft}>{ lang.pick("That is how Raft works.", "Raft 正是这样做的。") }</a>
                     </p>
+                    { Level::briefs().last().map(|market| self.onward(market, "to-market")) }
                 }
             </section>
         }

@@ -43,9 +43,9 @@ impl Controller {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
         let option = |value: u8| {
             let (changed, key) = (chosen(choices, choice, value), choice.param().key);
-            // Every standby costs the same, which its plate shows.
-            let price =
-                Some(choices.with(choice, value).price(choice)).filter(|price| *price > 0 && choice != Choice::Standby);
+            // Its plate shows what any standby costs.
+            let on_plate = if choice == Choice::Standby { part.price(choices) } else { 0 };
+            let price = Some(choices.with(choice, value).price(choice) - on_plate).filter(|price| *price > 0);
             let remark = match changed {
                 Err(need) => Some(need.words().get(lang).to_owned()),
                 Ok(changed) => going_with(choices, changed, |it| it == choice, lang),
@@ -69,7 +69,7 @@ impl Controller {
                     { words::question(choice, lang) }
                     if choice.level() == level.number() && level != Level::FIRST { { new_mark(lang) } }
                 </legend>
-                { for part.values(choice).map(option) }
+                { for part.values(level, choice).map(option) }
             </fieldset>
         }
     }

@@ -226,6 +226,9 @@ impl Controller {
             Overlay::HandIn => {
                 html! { <HandIn runs={kept_runs(DESIGN, &solved_before(DESIGN), is_level)} {on_close} /> }
             }
+            Overlay::Ending => html! {
+                <Dialog title={lang.pick("There is no best design", "没有最好的设计")} {on_close}>{ super::ending::ending(choices, lang) }</Dialog>
+            },
             Overlay::Bill => html! {
                 <Dialog title={lang.pick("The bill", "账单")} {on_close}>
                     <table class="bill">

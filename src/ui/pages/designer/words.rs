@@ -55,8 +55,8 @@ pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
          "Every part runs, and the balancer reaches both sides. But the sides cannot talk to each other.",
          "所有部件都在运行，均衡器也联系得上两边，但两边互不相通。"],
         ["No design is safe from everything.", "没有哪个设计万无一失。",
-         "Here you have every part and no budget, and two more incidents. No known design passes all ten.",
-         "这里有全部部件，不限预算，还多了两种事故。已知的设计都不能通过全部十项。"],
+         "Here you have every part of the levels, no budget, and two more incidents. No known design passes all ten.",
+         "这里有各关的全部部件，不限预算，还多了两种事故。已知的设计都不能通过全部十项。"],
     ];
     if let Some(client) = client(level) {
         return (client.wish.get(lang), client.story.get(lang));
@@ -131,7 +131,7 @@ fn faults(incident: Incident, nth: usize) -> [&'static str; 4] {
         (Incident::Rush, _) => ["4 × as many", "四倍客流", "Four times as many users", "用户是平时的四倍"],
         (Incident::Cards, _) => ["declines cards", "拒绝银行卡", "The provider is slow, and declines cards", "支付方变慢，并拒绝银行卡"],
         (Incident::Spares, _) => ["crashes", "宕机", "The spares are down", "备用部件宕机"],
-        (Incident::Monitor, _) => ["crashes", "宕机", "The monitor is down", "监视器宕机"],
+        (Incident::Monitor, _) => ["crashes", "宕机", "The monitor or third copy is down", "监视器或第三份副本宕机"],
     }
 }
 
@@ -165,8 +165,13 @@ fn of_part(part: Part) -> [(&'static str, &'static str); 3] {
         Part::Database => [("Database", "数据库"), ("stores orders", "保存订单"),
             ("It stores the orders, and has every page that the cache lacks.", "它保存订单；缓存里没有的页面，也由它提供。")],
         Part::Standby => [("Standby", "备库"), ("copies the orders", "复制订单"),
-            ("A second database of the same size and price, which gets a copy of every change. It serves nobody until a monitor makes it the primary.",
-             "第二个数据库，规格和价格相同，会收到每一次改动的副本。监视器把它提升为主库之前，它不提供服务。")],
+            ("A second database of the same size and price, which gets a copy of every change. It serves nobody until it is made the primary.",
+             "第二个数据库，规格和价格相同，会收到每一次改动的副本。被提升为主库之前，它不提供服务。")],
+        Part::ThirdCopy => [("Database 3", "数据库 3"), ("copies and votes", "复制并投票"),
+            ("Three databases elect their own leader, and go on while any two can talk. Without a zone of its own, this one is in zone A.",
+             "三个数据库自己选举领导者，只要任意两个互通就能继续。如果没有自己的可用区，这一个就在可用区 A。")],
+        Part::ZoneC => [("Zone C", "可用区 C"), ("a third data centre", "第三个数据中心"),
+            ("A third data centre, for the third database alone.", "第三个数据中心，里面只放第三个数据库。")],
         Part::Monitor => [("Monitor", "监视器"), ("promotes the standby", "提升备库"),
             ("When the primary falls silent, it makes the standby the new primary. That is called failover. It stands outside the zones, in a site that costs nothing here.",
              "主库没有音讯时，它把备库提升为新的主库。这叫作故障切换。它放在各可用区之外，这里不计那个机房的费用。")],
@@ -198,6 +203,8 @@ pub fn name(part: Part, choices: Choices, lang: Lang) -> String {
     match part {
         Part::Server(nth) => format!("{} {nth}", noun(part, lang)),
         Part::Cache(nth) if Part::Cache(2).is_in(choices) => format!("{} {nth}", noun(part, lang)),
+        Part::Database if choices.has_raft() => say!(lang, "Database 1", "数据库 1"),
+        Part::Standby if choices.has_raft() => say!(lang, "Database 2", "数据库 2"),
         Part::Database if Part::Standby.is_in(choices) => say!(lang, "Primary", "主库"),
         _ => noun(part, lang).to_owned(),
     }
@@ -225,6 +232,7 @@ pub fn dropped(choice: Choice, lang: Lang) -> &'static str {
     match choice {
         Choice::Fallback => lang.pick("the fallback", "降级"),
         Choice::Caches => lang.pick("the second cache", "第二个缓存"),
+        Choice::Zones => lang.pick("zone C", "可用区 C"),
         Choice::Failover => lang.pick("the monitor", "监视器"),
         _ => lang.pick("fencing", "隔离旧主库"),
     }
@@ -348,7 +356,8 @@ fn of_choice(choice: Choice) -> &'static [(&'static str, &'static str)] {
             ("There is no standby.", "没有备库。"),
             ("At once. Copies follow every second.", "立即确认，副本每秒发送一次。"),
             ("Only when the standby has a copy.", "等备库有了副本才确认。"),
-            ("When the standby has a copy. After 1 s without an answer, it goes on alone.", "等备库有了副本再确认；1 秒没有回应，就独自继续。")],
+            ("When the standby has a copy. After 1 s without an answer, it goes on alone.", "等备库有了副本再确认；1 秒没有回应，就独自继续。"),
+            ("When two of three copies have it. This buys a third database. They elect their primary, and need no monitor.", "再加第三份副本，三份中有两份收到就确认。主库由它们选出，不需要监视器。")],
         Choice::Backup => &[("saves", "保存"), ("What does it save?", "它保存什么？"),
             ("There is no backup.", "没有备份。"),
             ("The table as it is, every 5 s.", "每 5 秒保存一次当时的整张表。"),

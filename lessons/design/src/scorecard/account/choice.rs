@@ -68,8 +68,10 @@ impl Witness {
             }
             Some(reason) => self.of_unserved(reason, end),
             None => {
-                let all =
-                    [end, self.last(end, is_fault).or(deletion), self.last(end, is_trouble), deferral, commit, charge];
+                let fault = self.last(end, is_fault).or(deletion);
+                let elected = self.last(end, |it| matches!(it, Event::Note(Note::Elected { term: 2.. })));
+                let stands = elected.and(self.last(elected, |it| matches!(it, Event::Note(Note::Stands { .. }))));
+                let all = [end, fault, stands, elected, self.last(end, is_trouble), deferral, commit, charge];
                 return all.into_iter().flatten().take(PASSED_MAX).collect();
             }
         };
@@ -82,6 +84,7 @@ impl Witness {
         // An overloaded shop fails with or without the fault.
         let fault = self.last(trouble.or(end), is_fault).filter(|_| reason != Reason::Overloaded);
         let strain = match reason {
+            Reason::NoMajority => Some(Strain::NoMajority),
             Reason::NoLease => Some(Strain::NoLease),
             Reason::WaitsForStandby | Reason::OldPrimary => Some(Strain::WaitsForStandby),
             Reason::DatabaseBusy | Reason::DatabaseSmall | Reason::NoCache | Reason::Overloaded | Reason::Storm => {

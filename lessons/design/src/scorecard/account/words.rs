@@ -59,6 +59,14 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
             say!(lang, "the provider declines the card of {it}.", "支付方拒绝了{it} 的银行卡。")
         }
         Note::ToldOfCard { .. } => say!(lang, "the user is told that the card is declined.", "用户得知银行卡被拒。"),
+        Note::Stands { .. } => {
+            say!(lang, "{who} hears from no leader, and asks for votes.", "{who}没有领导者的音讯，开始拉票。")
+        }
+        Note::Elected { term } => say!(
+            lang,
+            "{who} has two of the three votes, and leads term {term}.",
+            "{who}得到三票中的两票，成为任期 {term} 的领导者。"
+        ),
         Note::GoesAlone => say!(lang, "{who} stops waiting for its standby.", "{who}不再等待备库。"),
         Note::Charges { .. } => say!(lang, "the provider charges {it}.", "支付方为{it} 扣款。"),
         Note::ChargesAgain { .. } => say!(
@@ -110,6 +118,14 @@ fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> Stri
         ),
         Event::Lost(..) => {
             say!(lang, "a message about {it} does not reach {who}.", "关于{it} 的一条消息没能送达{who}。")
+        }
+        Event::Strain(Strain::NoMajority) => say!(
+            lang,
+            "that leaves fewer than two of the three databases, which is no majority.",
+            "三个数据库剩下不到两个，凑不成多数派。"
+        ),
+        Event::Commit(_) if shop.design.has_raft() => {
+            say!(lang, "a majority has {it}, so {who} reports it as stored.", "多数派已有{it}，于是{who}报告它已保存。")
         }
         Event::Commit(None) => say!(lang, "{who} stores {it}.", "{who}保存{it}。"),
         Event::Commit(Some(true)) => {
