@@ -143,7 +143,7 @@ fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[Tested]
     };
     json!({
         "level": level.brief().is_none().then(|| level.number()),
-        "brief": level.brief().map(|brief| brief.id),
+        "brief": level.brief().map(|_| level.name()),
         "design": json::params(&OPENING.params[..Choice::all().count()], &choices.params()),
         "coins": choices.coins(),
         "budget": level.budget(),

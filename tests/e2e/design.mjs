@@ -118,8 +118,8 @@ export default {
 
   async 'a brief starts from the bare shop, is judged by its targets, and says what its win gave up'(visits) {
     const page = await opened(visits, '?brief=tickets');
-    assert.deepEqual(await failed(page), ['rush', 'deletion']);
-    assert.match(await role(page, 'targets').innerText(), /98 % of pages.*1200 ms.*invented/s);
+    assert.deepEqual(await failed(page), ['deletion', 'rush']);
+    assert.match(await role(page, 'targets').innerText(), /98\s% of pages.*1200\sms.*invented/s);
     assert.equal(await page.locator('.designer .new').count(), 0);
     await part(page, 'server-2').click();
     await part(page, 'backup').click();
@@ -149,6 +149,45 @@ export default {
     await role(page, 'watch').tap();
     await role(page, 'account').getByText(/任期 2 的领导者/).tap();
     await page.locator('[data-role=crowned]:not(:has([data-pick=node-3]))').waitFor();
+  },
+
+  async 'a teacher writes a brief and sets it, and its win is graded and opens on its scorecard'(visits) {
+    const TITLE = '<b>Buns</b> & 面包; 5%';
+    const page = await opened(visits, '?write=1');
+    const field = (name) => page.locator(`.brief-form [name=${name}]`);
+    await role(page, 'proof').getByText('own designs wins').waitFor();
+    await field('title').fill(TITLE);
+    await field('budget').fill('5');
+    await role(page, 'proof').getByText(/“Coins.*cannot be 5/).waitFor();
+    await field('budget').fill('9');
+    for (const name of ['loss', 'cache']) await field(name).uncheck();
+    await role(page, 'proof').getByText('No design is known').waitFor();
+    assert.deepEqual(await findings(page), []);
+    await role(page, 'set').click();
+    await page.locator('[data-brief=brief-bank]').check();
+    await role(page, 'brief-link').fill('https://example.org/#/design?brief=news');
+    await page.locator('[data-brief=brief-news]:checked').waitFor();
+    await role(page, 'own').check();
+    await page.waitForURL(/own=/);
+    const course = await role(page, 'course-link').inputValue();
+    await page.evaluate((course) => {
+      localStorage.setItem(`netsplit.id.${course.match(/own=(\w+)/)[1]}`, 's1');
+      location.hash = new URL(course).hash;
+    }, course);
+    await page.getByRole('link', { name: `Brief: ${TITLE}` }).click();
+    await page.getByRole('heading', { name: TITLE, exact: true }).waitFor();
+    await part(page, 'backup').click();
+    await role(page, 'won').getByRole('button').click();
+    await role(page, 'name').fill('Ada');
+    const work = await written('work.csv', await page.locator('dialog[open] textarea').inputValue());
+    const { tasks, students } = netsplit('grade', work, '--course', course, '--marks').json;
+    assert.deepEqual([tasks.length, students.map(({ id, total }) => [id, total])], [3, [['s1', 1]]]);
+    await page.keyboard.press('Escape');
+    await role(page, 'write').dispatchEvent('click');
+    await role(page, 'proof').getByText('won it yourself').waitFor();
+    await page.goBack();
+    await page.locator('.task--solved a.btn').click();
+    await role(page, 'won').getByText('Won with 9 coins').waitFor();
   },
 
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {

@@ -136,3 +136,28 @@ fn a_brief_has_the_exit_statuses_of_a_level() {
     assert_eq!(unknown.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&unknown.stderr).contains("the briefs are start-up, news"));
 }
+
+#[test]
+fn a_brief_earns_its_point_only_on_the_terms_that_the_course_sets() {
+    const SET: &str = "brief-9-32-95-95-40-0-any";
+    let folder = tempfile::tempdir().unwrap();
+    let link = |task: &str, choices: &str| {
+        let script = folder.path().join("script.txt");
+        std::fs::write(&script, format!("0s request U submit {task} {choices}\n1ms end\n")).unwrap();
+        read(&netsplit(&format!("run design --json --script {}", script.display())))["link"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    let right = link(SET, "backup=snapshots");
+    let richer = link(&SET.replace("-9-", "-10-"), "backup=log");
+    let rows =
+        [("Ada", &right), ("Bo", &right), ("Cy", &link(SET, "")), ("Di", &link(SET, "backup=log")), ("Ed", &richer)];
+    let class = folder.path().join("class.csv");
+    std::fs::write(&class, rows.map(|(name, link)| format!("{name},design/{SET},{link}\n")).concat()).unwrap();
+    let marks = |course: &str| read(&netsplit(&format!("grade {} --marks --json --course {course}", class.display())));
+    let totals =
+        |marks: Value| Vec::from_iter(marks["students"].as_array().unwrap().iter().map(|it| it["total"].clone()));
+    assert_eq!(totals(marks(&format!("b={SET}&l=design:-&v=1"))), [1, 1, 0, 0, 0]);
+    assert_eq!(marks("l=design&v=1")["tasks"].as_array().unwrap().len(), 12, "the whole lesson has no brief");
+}

@@ -13,6 +13,8 @@
 //! | `marks` | a row for each student |
 //! | `gradebook` | a platform's list of the class, and the column to fill |
 
+#[doc(hidden)]
+pub mod briefs;
 mod compat;
 pub mod course;
 pub mod file;

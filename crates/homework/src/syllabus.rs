@@ -2,9 +2,10 @@
 //!
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
-//! assignments to program. They stand before the course's own query, whose version comes last.
+//! assignments to program, and `b=` the briefs. They stand before the course's own query, whose version comes last.
 
-use crate::course::{Course, Trouble};
+use crate::briefs::{self, SetBrief};
+use crate::course::{Chosen, Course, Trouble};
 use crate::marks::Rules;
 use crate::query::{decoded, value};
 use crate::replay::check::Checked;
@@ -30,6 +31,9 @@ pub struct Syllabus {
     pub hides_solutions: bool,
     /// The IDs of its assignments, each of which is the task `workshop/ID`.
     pub assignments: Vec<String>,
+    /// They count only while it has their lesson.
+    #[doc(hidden)]
+    pub briefs: Vec<SetBrief>,
 }
 
 impl Syllabus {
@@ -55,7 +59,25 @@ impl Syllabus {
             return Err(Trouble::Damaged);
         }
         let hides_solutions = value(query, "hide").is_some();
-        Ok(Self { course, stories, key, hides_solutions, assignments: assignments.ok_or(Trouble::Damaged)? })
+        let briefs = value(query, "b").map_or(Some(Vec::new()), briefs::read).ok_or(Trouble::Damaged)?;
+        Ok(Self { course, briefs, stories, key, hides_solutions, assignments: assignments.ok_or(Trouble::Damaged)? })
+    }
+
+    /// The briefs that it sets in one of its lessons.
+    #[doc(hidden)]
+    pub fn briefs_of(&self, lesson: &str) -> &[SetBrief] {
+        if lesson == briefs::LESSON { &self.briefs } else { &[] }
+    }
+
+    /// The same with a brief, in place of any with the same terms. `None` if its address would be too long.
+    #[doc(hidden)]
+    pub fn with_brief(mut self, brief: SetBrief) -> Option<Self> {
+        if self.course.lessons.iter().all(|it| it.lesson != briefs::LESSON) {
+            self.course.lessons.push(Chosen { tasks: Some(Vec::new()), ..Chosen::all(briefs::LESSON) });
+        }
+        self.briefs.retain(|it| it.task != brief.task);
+        self.briefs.push(brief);
+        Self::read(&self.query()).is_ok().then_some(self)
     }
 
     /// Whether it has neither lessons nor assignments.
@@ -82,6 +104,8 @@ impl Syllabus {
             self.key.as_ref().map(|key| format!("own={key}&")),
             self.hides_solutions.then(|| "hide=1&".to_owned()),
             (!self.assignments.is_empty()).then(|| format!("py={}&", self.assignments.join(","))),
+            (is_taken(briefs::LESSON) && !self.briefs.is_empty())
+                .then(|| format!("b={}&", briefs::write(&self.briefs))),
             Some(self.course.query()),
         ];
         parts.into_iter().flatten().collect()
@@ -94,7 +118,8 @@ impl Syllabus {
         for chosen in &self.course.lessons {
             let tasks = find(&chosen.lesson).map_or_else(Vec::new, |entry| (entry.tasks)());
             let tasks = tasks.into_iter().filter(|task| chosen.has_task(task));
-            rules.tasks.extend(tasks.map(|task| format!("{}/{task}", chosen.lesson)));
+            let briefs = self.briefs_of(&chosen.lesson).iter().map(|brief| brief.task.clone());
+            rules.tasks.extend(tasks.map(str::to_owned).chain(briefs).map(|task| format!("{}/{task}", chosen.lesson)));
         }
         let assignments = self.assignments.iter().filter(|id| is_assignment(id));
         rules.tasks.extend(assignments.map(|id| format!("{ID}/{id}")));

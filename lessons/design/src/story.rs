@@ -6,15 +6,16 @@ use crate::books::{self, ShopWorld};
 use crate::protocol::{Node, Request, Shop, USERS};
 use crate::{DesignLesson as This, outlook, tasks, view};
 use engine::i18n::Lang;
-use engine::sim::NodeId;
+use engine::sim::{Input, NodeId};
 use kit::everybody_runs;
-use kit::session::{Gauge, Outlook, Past, Teaching};
+use kit::session::{Gauge, Outlook, Past, StatedTask, Teaching};
 
 type Script = kit::session::story::Script<Shop>;
 type Card = kit::session::story::Card<Shop>;
 
 impl Teaching for This {
     kit::teaching!([shop], tasks);
+    const STATED_TASK: Option<fn(&Input, u32) -> Option<StatedTask>> = Some(tasks::of_brief);
 
     fn outlook(world: &ShopWorld, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

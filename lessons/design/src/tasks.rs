@@ -4,12 +4,12 @@ use crate::DesignLesson as This;
 use crate::books::{self, ShopWorld};
 use crate::properties::{LostOrder, Records, confirms};
 use crate::protocol::{BALANCER, Note, Request, Shop, USERS};
-use crate::scorecard::{Choices, Level};
+use crate::scorecard::{Address, Choices, Level};
 use crate::setup::{BOUNDED, FENCED, RETRYING, WINNING};
 use crate::story::is_storm;
 use engine::checks::Monitor;
 use engine::sim::Input;
-use kit::session::{Refutation, Task};
+use kit::session::{Refutation, StatedTask, Task};
 use kit::{Memory, Setting, checklist, given, inputs, is_down, mistake, noted, task};
 
 /// The runs of cells follow a request, and those of the search are strict. So neither solves a task.
@@ -85,6 +85,12 @@ fn submission(step: Records) -> Option<(u8, Option<Choices>)> {
 fn wins(step: Records, number: u8) -> bool {
     let Some((level, Some(choices))) = submission(step) else { return false };
     level == number && Level::numbered(level).is_some_and(|level| level.is_won_by(choices))
+}
+
+/// No brief is in the list of tasks, since a new one there would change the marks of courses that set the whole lesson.
+pub fn of_brief(input: &Input, step: u32) -> Option<StatedTask> {
+    let Address { level, choices, .. } = Address::handed_in(input).filter(|it| it.level.brief().is_some())?;
+    Some(StatedTask { id: level.task()?, solved: level.is_won_by(choices).then_some(step) })
 }
 
 fn faults(records: Records) -> u32 {

@@ -3,7 +3,7 @@
 use crate::DesignLesson as This;
 use crate::books::ShopWorld;
 use crate::protocol::{Call, Message, Note, Part, Request, Shop, Timer, Wait, is_order};
-use crate::scorecard::Choices;
+use crate::scorecard::{Address, Choices, Level};
 use crate::view::{FAILED, ORDER, WARNING, name};
 use ::raft::protocol as raft;
 use engine::i18n::{Lang, say};
@@ -150,6 +150,7 @@ impl Wording for This {
             Request::Rush => say("begin a rush", "开始抢购"),
             Request::EndRush => say("end the rush", "结束抢购"),
             Request::DeclineCards => say("decline every seventh card", "每七张卡拒绝一张"),
+            Request::Submit { level: 10.., .. } | Request::SubmitOwn { .. } => say("hand in a design for a brief", "为一份委托提交设计"),
             Request::Submit { level, .. } => say("hand in a design for level {level}", "提交第 {level} 关的设计"),
         }}
     }
@@ -161,9 +162,18 @@ impl Wording for This {
             return PLAIN.iter().find(|(word, _)| *word == words).map(|(_, request)| *request);
         };
         let (level, choices) = rest.split_once(' ').unwrap_or((rest, ""));
-        Some(Request::Submit { level: level.parse().ok()?, choices: Choices::parse(choices).ok()?.values() })
+        let choices = Choices::parse(choices).ok()?;
+        match level.parse() {
+            Ok(level) => Some(Request::Submit { level, choices: choices.values() }),
+            Err(_) => Some(Address::of(Level::of_task(level).ok()?, choices).submission()),
+        }
     }
     fn print_request(request: &Request) -> String {
+        if let Some(Address { level, choices, .. }) =
+            Address::submitted(*request).filter(|it| it.level.brief().is_some())
+        {
+            return format!("submit {} {}", level.task().unwrap_or_default(), choices.words(" ")).trim_end().to_owned();
+        }
         if let Request::Submit { level, choices } = request {
             let words = Choices::from_values(*choices).map(|choices| choices.words(" ")).unwrap_or_default();
             return format!("submit {level} {words}").trim_end().to_owned();

@@ -139,10 +139,16 @@ pub(in crate::ui) fn asks_designer(hash: &str) -> bool {
     route.id == DESIGN && (is_own || route.run.is_none() && task.is_some_and(is_level))
 }
 
-/// Whether a task is a level.
+/// Whether a task is a level or a brief.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) fn is_level(task: &str) -> bool {
-    task.starts_with("level-")
+    task.starts_with("level-") || task.starts_with("brief-")
+}
+
+/// The address of a run that hands in a design, as that of the design's scorecard.
+#[cfg(target_arch = "wasm32")]
+pub(in crate::ui) fn as_scorecard(address: &str) -> String {
+    address.replacen("#/lesson/design?", "#/design?", 1)
 }
 
 /// A value that is a name. It may be the last of an address, and so have text stuck to it.

@@ -111,6 +111,6 @@ fn released_progress_keeps_its_tasks_and_levels_with_runs_that_solve_them() {
             assert!(run.tasks().iter().any(|it| it.id == task.id && it.solved.is_some()), "{}", task.id);
         }
     }
-    let is_won = |level: &Level| level.task().is_some_and(|id| known(stored("solved.design"), id).is_some());
+    let is_won = |level: &Level| level.task().is_some_and(|id| known(stored("solved.design"), &id).is_some());
     assert_eq!(Vec::from_iter(Level::all().filter(is_won).map(Level::number)), [1, 2, 3, 4, 5, 6, 7, 8]);
 }

@@ -3,6 +3,7 @@
 use super::links::{links, unwrapped};
 use super::markup::{is_markup, shown};
 use super::{TaskName, programs};
+use crate::briefs;
 use crate::hand_in::Claim;
 use crate::hand_in::label::Labeller;
 use crate::syntax::carries_code;
@@ -30,7 +31,7 @@ impl Tasks<'_> {
             task.id.eq_ignore_ascii_case(id.trim())
                 && (lesson.is_empty() || task.lesson.eq_ignore_ascii_case(lesson.trim()))
         };
-        if self.0.iter().any(|task| is_it(&task)) {
+        if self.0.iter().any(|task| is_it(&task)) || lesson == briefs::LESSON && briefs::is_brief(id) {
             return Some(words.replace(' ', "").to_ascii_lowercase());
         }
         let is_title = |title: &String| title.eq_ignore_ascii_case(words);

@@ -9,7 +9,7 @@ use kit::entry::Entry;
 use kit::session::playground::PLAYGROUND_SEED;
 use kit::session::script::Script;
 use kit::session::words::link_value;
-use kit::session::{EDITION, Origin, Params, Session, TaskView, asked_rule, lesson_of, script_of};
+use kit::session::{EDITION, Origin, Params, Playable, Session, StatedTask, asked_rule, lesson_of, script_of};
 use serde::{Deserialize, Serialize};
 use std::sync::OnceLock;
 use xxhash_rust::xxh64::xxh64;
@@ -124,8 +124,9 @@ impl Checker {
         };
         plain.link = Some(link_value(&hand_in.row.cells[2]).to_owned());
         plain.seed = run.seed();
-        let whole = |task: &TaskView| format!("{}/{}", run.about().id, task.id);
-        let mut tasks = run.tasks();
+        let whole = |task: &StatedTask| format!("{}/{}", run.about().id, task.id);
+        let listed = run.tasks().into_iter().map(|task| StatedTask { id: task.id.to_owned(), solved: task.solved });
+        let mut tasks = Vec::from_iter(listed.chain(run.stated_task()));
         tasks.retain(|task| match hand_in.names_task {
             true => plain.grade.task == task.id || plain.grade.task == whole(task),
             false => task.solved.is_some(),
@@ -133,16 +134,16 @@ impl Checker {
         if tasks.is_empty() && !hand_in.names_task {
             plain.grade.why = say!(self.lang, "the run solves no task", "这次运行没有完成任何任务");
         }
-        let for_task = |task: &TaskView| {
+        let for_task = |task: &StatedTask| {
             let mut checked = plain.clone();
             if let (Some(step), false) = (task.solved, hand_in.names_task) {
                 checked.grade.task = whole(task);
                 checked.grade.solve(step, self.lang);
             }
             checked.task = Some(whole(task));
-            checked.has_few_answers = has_few_answers(task.id);
+            checked.has_few_answers = has_few_answers(&task.id);
             if let Some(step) = task.solved {
-                let (print, is_sites) = self.origin(&*run, task.id, step);
+                let (print, is_sites) = self.origin(&*run, &task.id, step);
                 checked.print = print;
                 checked.is_sites = is_sites && !checked.has_few_answers;
             }
@@ -187,10 +188,10 @@ impl Checker {
     }
 }
 
-/// Whether a task asks for a rule or for the design of a level. An honest answer may then equal the site's, or
+/// Whether a task asks for a rule or for a design. An honest answer may then equal the site's, or
 /// another student's.
 fn has_few_answers(task: &str) -> bool {
-    asked_rule(task).is_some() || task.starts_with("level-")
+    asked_rule(task).is_some() || task.starts_with("level-") || crate::briefs::is_brief(task)
 }
 
 /// The timed acts before a step.

@@ -1,11 +1,12 @@
 //! Grading: a submission's run is replayed to determine whether it solves its task.
 
+use crate::briefs;
 use crate::hand_in::Row;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, digest_hex};
 use kit::entry::Entry;
 use kit::session::words::{Limit, NamesOf, describe, hint, link_value, link_words};
-use kit::session::{Session, TaskView, asked_rule, lesson_of};
+use kit::session::{Playable, Session, TaskView, asked_rule, lesson_of};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -156,6 +157,14 @@ fn verdict(session: &dyn Session, task: &str, lang: Lang) -> Result<u32, String>
         Some((_, id)) => id,
         None => task,
     };
+    if lesson == briefs::LESSON && briefs::is_brief(id) {
+        let stated = session.stated_task().filter(|stated| stated.id == id);
+        let stated = stated
+            .ok_or_else(|| say!(lang, "the run hands in no design for this brief", "这次运行没有为这份委托提交设计"))?;
+        return stated
+            .solved
+            .ok_or_else(|| say!(lang, "the design does not meet the brief", "这个设计没有达到委托的要求"));
+    }
     let tasks = session.tasks();
     let Some(view) = tasks.iter().find(|view| view.id == id) else {
         let ids: Vec<&str> = tasks.iter().map(|view| view.id).collect();

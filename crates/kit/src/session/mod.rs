@@ -48,7 +48,7 @@ pub use lesson::declarations::{
     About, Backdrop, Breakage, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, Refutation, RequestChoice,
     Returned, Role, Stage, StoryStep, Task, Track, ViewRow, Without,
 };
-pub use lesson::declarations::{Demonstration, Gauge, Outlook, Story, TaskCondition};
+pub use lesson::declarations::{Demonstration, Gauge, Outlook, StatedTask, Story, TaskCondition};
 pub use lesson::experiment;
 pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;

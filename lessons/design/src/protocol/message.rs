@@ -121,6 +121,11 @@ pub enum Request {
     EndRush,
     /// From now on the provider declines every seventh card.
     DeclineCards,
+    /// A design is handed in for a teacher's own brief, which has these terms.
+    SubmitOwn {
+        terms: [u16; 7],
+        choices: [u8; 14],
+    },
 }
 
 /// What a worker waits for.

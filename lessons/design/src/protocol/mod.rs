@@ -220,7 +220,7 @@ impl Protocol for Shop {
             (Node::Provider, Request::DeclineCards) => disk.declines_cards = true,
             (Node::Backup(_), Request::Restore) => backup::restore(disk, cx),
             // The task of a level judges it. The shop goes on as it is.
-            (_, Request::Submit { .. }) => {}
+            (_, Request::Submit { .. } | Request::SubmitOwn { .. }) => {}
             _ => cx.note(Note::Declines),
         }
     }

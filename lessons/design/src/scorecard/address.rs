@@ -1,6 +1,8 @@
 //! The address of a design: `#/design?level=4&servers=2&checks=shallow&cell=cache&watch=1`.
 
-use super::{Choice, Choices, Incident, Level};
+use super::{Brief, Choice, Choices, Incident, Level};
+use crate::protocol::Request;
+use engine::sim::Input;
 
 /// What an address holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,12 +20,37 @@ impl Address {
         Self { level, choices, cell: None, is_watched: false }
     }
 
+    /// The request that hands its design in.
+    pub(crate) fn submission(self) -> Request {
+        let choices = self.choices.values();
+        match self.level.own_brief() {
+            Some(brief) => Request::SubmitOwn { terms: brief.terms(), choices },
+            None => Request::Submit { level: self.level.number(), choices },
+        }
+    }
+
+    pub(crate) fn submitted(request: Request) -> Option<Self> {
+        let (level, choices) = match request {
+            Request::Submit { level, choices } => {
+                (Level::all().chain(Level::briefs()).find(|it| it.number() == level)?, choices)
+            }
+            Request::SubmitOwn { terms, choices } => (Level::own(Brief::of_terms(terms).ok()?), choices),
+            _ => return None,
+        };
+        Some(Self::of(level, Choices::from_values(choices)?))
+    }
+
+    /// The design that an act hands in.
+    pub fn handed_in(input: &Input) -> Option<Self> {
+        let Input::Request(_, request) = input else { return None };
+        Self::submitted(request.read()?)
+    }
+
     /// It always names the servers, since an address without any choice stands for the reader's own design.
     pub fn query(&self) -> String {
         let servers = Choice::Servers;
         let others = self.choices.with(servers, Choices::default().get(servers)).words("&");
-        let kind = if self.level.brief().is_some() { "brief" } else { "level" };
-        let mut parts = vec![format!("{kind}={}&servers={}", self.level.name(), self.choices.get(servers)), others];
+        let mut parts = vec![format!("{}&servers={}", self.level.query(), self.choices.get(servers)), others];
         parts.extend(self.cell.map(|cell| format!("cell={}", cell.id())));
         parts.extend(self.is_watched.then(|| "watch=1".to_owned()));
         parts.retain(|part| !part.is_empty());

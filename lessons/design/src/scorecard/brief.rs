@@ -1,60 +1,164 @@
-//! The briefs: clients whose needs call for different designs. Their budgets and targets are invented.
+//! A brief: what a client can pay, what may go wrong, and what must hold all the same.
 
-use super::Incident::{self, *};
-use super::Targets;
+use super::{Incident, Targets};
+use core::ops::RangeInclusive;
+use engine::i18n::{Text, text};
+use serde::{Deserialize, Serialize};
 
-pub struct Brief {
-    /// Its name in addresses and on the command line.
-    pub id: &'static str,
-    pub budget: u8,
-    pub incidents: &'static [Incident],
-    pub targets: Targets,
-    /// One of the cheapest designs that win it, as the long sweep finds them.
-    pub(super) cheapest: &'static str,
+/// A term that sets no limit.
+const ANY: u16 = u16::MAX;
+
+/// One number of a brief.
+struct Term {
+    key: &'static str,
+    range: RangeInclusive<u16>,
+    allows_any: bool,
+    /// `None` if it must be given.
+    default: Option<u16>,
 }
 
-pub(super) static BRIEFS: &[Brief] = &[
-    Brief {
-        id: "start-up",
-        budget: 10,
-        incidents: &[Calm, Loss, Cache, Deletion],
-        targets: Targets { pages_percent: 94, orders_percent: 94, lost_max: Some(40), ..Targets::USUAL },
-        cheapest: "retries=backoff key=on queue=bounded backup=snapshots",
-    },
-    Brief {
-        id: "news",
-        budget: 16,
-        incidents: &[Calm, Server, Provider, Database],
-        targets: Targets { orders_percent: 0, lost_max: None, ..Targets::USUAL },
-        cheapest: "servers=3 checks=shallow payment=timeout",
-    },
-    Brief {
-        id: "tickets",
-        budget: 16,
-        incidents: &[Calm, Rush, Deletion],
-        targets: Targets { pages_percent: 98, orders_percent: 98, slow_ms_max: Some(1_200), ..Targets::USUAL },
-        cheapest: "servers=2 database=large backup=log",
-    },
-    Brief {
-        id: "taxi",
-        budget: 13,
-        incidents: &[Calm, Loss, Database, Spares],
-        targets: Targets { lost_max: Some(10), slow_ms_max: Some(2_200), ..Targets::USUAL },
-        cheapest: "retries=at-once key=on standby=async failover=on",
-    },
-    Brief {
-        id: "bank",
-        budget: 21,
-        incidents: &[Calm, Server, Cards, Deletion, Split, Encore],
-        targets: Targets { pages_percent: 40, orders_percent: 0, slow_ms_max: Some(1_500), ..Targets::USUAL },
-        cheapest: "servers=2 payment=timeout queue=bounded standby=sync failover=on backup=log zones=2",
-    },
-    Brief {
-        id: "market",
-        budget: 31,
-        incidents: &Incident::ALL,
-        targets: Targets::USUAL,
-        cheapest: "servers=2 checks=deep retries=backoff key=on payment=breaker fallback=on queue=bounded caches=2 \
-            standby=raft backup=log zones=3",
-    },
+/// In the order of [`Brief::terms`]. The bare shop costs 8 coins, and no order is confirmed within 100 ms.
+static TERMS: [Term; 7] = [
+    Term { key: "budget", range: 8..=60, allows_any: false, default: None },
+    Term { key: "incidents", range: 1..=ANY, allows_any: false, default: None },
+    Term { key: "pages", range: 0..=100, allows_any: false, default: Some(95) },
+    Term { key: "orders", range: 0..=100, allows_any: false, default: Some(95) },
+    Term { key: "lost", range: 0..=1_000, allows_any: true, default: Some(0) },
+    Term { key: "unpaid", range: 0..=1_000, allows_any: true, default: Some(0) },
+    Term { key: "ms", range: 100..=20_000, allows_any: true, default: Some(ANY) },
 ];
+
+impl Term {
+    fn read(&self, word: &str) -> Result<u16, Text> {
+        if self.key == "incidents" {
+            return word.split(',').map(str::trim).try_fold(0, |all, id| {
+                let incident = Incident::of_briefs().find(|it| it.id().eq_ignore_ascii_case(id));
+                let id = quoted(id);
+                Ok(all
+                    | bit(incident.ok_or_else(|| text!("a brief has no incident `{id}`", "委托没有 `{id}` 这种事故"))?))
+            });
+        }
+        let number = word.parse().ok().filter(|number| self.range.contains(number));
+        number.or((self.allows_any && word == "any").then_some(ANY)).ok_or_else(|| self.refusal(&quoted(word)))
+    }
+
+    fn refusal(&self, word: &str) -> Text {
+        let key = self.key;
+        let (least, most) = self.range.clone().into_inner();
+        text!(
+            "`{key}` cannot be `{word}`; it is a whole number from {least} to {most}",
+            "`{key}` 不能是 `{word}`；它须是 {least} 到 {most} 的整数"
+        )
+    }
+}
+
+/// As much of a wrong word as a message repeats.
+fn quoted(word: &str) -> String {
+    word.chars().take(24).collect()
+}
+
+fn word(term: u16) -> String {
+    if term == ANY { "any".to_owned() } else { term.to_string() }
+}
+
+const fn bit(incident: Incident) -> u16 {
+    1 << incident as u16
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Brief {
+    pub budget: u8,
+    /// A bit for each.
+    incidents: u16,
+    pub targets: Targets,
+}
+
+impl Brief {
+    pub(super) const fn new(budget: u8, mut named: &[Incident], targets: Targets) -> Self {
+        let mut incidents = 0;
+        while let [incident, others @ ..] = named {
+            incidents |= bit(*incident);
+            named = others;
+        }
+        Self { budget, incidents, targets }
+    }
+
+    fn named(self) -> impl Iterator<Item = Incident> {
+        Incident::of_briefs().filter(move |it| self.incidents & bit(*it) != 0)
+    }
+
+    /// A calm day comes first, where the targets ask for less than such a day must give.
+    pub(super) fn incidents(self) -> Vec<Incident> {
+        let calm = (self.targets.of_calm_day() != self.targets).then_some(Incident::Calm);
+        calm.into_iter().chain(self.named()).collect()
+    }
+
+    pub(super) fn terms(self) -> [u16; 7] {
+        let Targets { pages_percent, orders_percent, lost_max, unpaid_max, slow_ms_max, .. } = self.targets;
+        let [lost, unpaid, ms] = [lost_max, unpaid_max, slow_ms_max].map(|limit| limit.map_or(ANY, |it| it as u16));
+        [self.budget.into(), self.incidents, pages_percent as u16, orders_percent as u16, lost, unpaid, ms]
+    }
+
+    pub(super) fn of_terms(terms: [u16; 7]) -> Result<Self, Text> {
+        let is_wrong = |(term, value): &(&Term, u16)| !(term.range.contains(value) || term.allows_any && *value == ANY);
+        if let Some((term, value)) = TERMS.iter().zip(terms).find(is_wrong) {
+            return Err(term.refusal(&word(value)));
+        }
+        let [budget, incidents, pages, orders, limits @ ..] = terms;
+        if Incident::of_briefs().fold(incidents, |unknown, it| unknown & !bit(it)) != 0 {
+            return Err(Text::new("the brief has an incident that is unknown here", "这份委托含有未知的事故"));
+        }
+        let [lost_max, unpaid_max, slow_ms_max] = limits.map(|limit| (limit != ANY).then_some(limit.into()));
+        let targets = Targets {
+            pages_percent: pages.into(),
+            orders_percent: orders.into(),
+            lost_max,
+            unpaid_max,
+            slow_ms_max,
+            ..Targets::USUAL
+        };
+        Ok(Self { budget: budget as u8, incidents, targets })
+    }
+
+    /// Its terms as one name, such as `13-8210-95-95-10-0-any`.
+    pub(super) fn code(self) -> String {
+        self.terms().map(word).join("-")
+    }
+
+    pub(super) fn of_code(code: &str) -> Option<Self> {
+        let terms = Vec::from_iter(code.split('-').take(TERMS.len()).map(|word| word.parse().unwrap_or(ANY)));
+        Self::of_terms(terms.try_into().ok()?).ok().filter(|brief| brief.code() == code)
+    }
+
+    /// Whether an address gives one of its terms under this key.
+    pub fn has_key(key: &str) -> bool {
+        TERMS.iter().any(|term| term.key == key)
+    }
+
+    /// Reads the terms that are given, each with its key.
+    pub fn read(given: &[(&str, String)]) -> Result<Self, Text> {
+        let mut terms = [0; 7];
+        for (term, value) in TERMS.iter().zip(&mut terms) {
+            let key = term.key;
+            let mut words = given.iter().filter(|(own, _)| *own == key).map(|(_, word)| word.trim());
+            let first = words.next();
+            if words.any(|other| Some(other) != first) {
+                return Err(text!("`{key}` has two different values", "`{key}` 有两个不同的值"));
+            }
+            *value = match (first, term.default) {
+                (None, Some(default)) => default,
+                (None | Some(""), _) => return Err(text!("the brief lacks `{key}`", "这份委托缺少 `{key}`")),
+                (Some(word), _) => term.read(word)?,
+            };
+        }
+        Self::of_terms(terms)
+    }
+
+    /// Each term with its key. The budget comes last, so that an address which is cut short is refused.
+    pub fn pairs(self) -> Vec<(&'static str, String)> {
+        let mut all = Vec::from_iter(TERMS.iter().map(|term| term.key).zip(self.terms().map(word)));
+        all[1].1 = Vec::from_iter(self.named().map(Incident::id)).join(",");
+        all.rotate_left(1);
+        all
+    }
+}

@@ -52,10 +52,19 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// The lower of the shares that have a target.
+    /// Whether the orders are further below their target than the pages are, or nearer to it.
+    pub fn do_orders_decide(&self) -> bool {
+        let Targets { pages_percent, orders_percent, .. } = self.targets;
+        orders_percent > 0 && self.orders.percent() + pages_percent <= self.pages.percent() + orders_percent
+    }
+
+    /// The share that decides.
     pub fn served_percent(&self) -> u32 {
-        let orders = if self.targets.orders_percent > 0 { self.orders.percent() } else { 100 };
-        self.pages.percent().min(orders)
+        if self.do_orders_decide() { self.orders.percent() } else { self.pages.percent() }
+    }
+
+    pub fn charges_rightly(&self) -> bool {
+        self.twice == 0 && self.targets.allows_unpaid(self.unpaid)
     }
 
     pub fn serves_enough(&self) -> bool {

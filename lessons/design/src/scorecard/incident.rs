@@ -39,8 +39,13 @@ impl Incident {
     /// Those of the levels.
     pub const ALL: [Self; 10] = [Server, Loss, Provider, Cache, Database, Deletion, Zone, Split, Monitor, Encore];
 
+    /// Those that a brief can name.
+    pub fn of_briefs() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().chain([Rush, Cards, Spares])
+    }
+
     pub fn parse(id: &str) -> Option<Self> {
-        Self::ALL.into_iter().chain([Calm, Rush, Cards, Spares]).find(|it| it.id() == id)
+        Self::of_briefs().chain([Calm]).find(|it| it.id() == id)
     }
 
     /// Its name in addresses and in JSON.

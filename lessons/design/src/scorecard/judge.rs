@@ -104,7 +104,7 @@ impl Judge {
             Some(Breach::ChargedTwice { order })
         } else if self.misses_pages() || self.misses_orders() {
             Some(Breach::Unserved)
-        } else if books::unpaid(world).count() > 0 {
+        } else if !self.targets.allows_unpaid(books::unpaid(world).count()) {
             Some(Breach::Unpaid)
         } else {
             let slow = self.times.percentile(95);

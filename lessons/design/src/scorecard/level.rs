@@ -1,7 +1,7 @@
 //! The levels. Each adds an incident, some choices and some coins.
 
-use super::brief::{BRIEFS, Brief};
-use super::{Choice, Choices, Incident, SEED, Targets, Trial};
+use super::stock::{STOCK, Stock};
+use super::{Brief, Choice, Choices, Incident, SEED, Targets, Trial};
 use engine::i18n::{Text, text};
 use serde::{Deserialize, Serialize};
 
@@ -21,31 +21,70 @@ const LEVELS: [(u8, u8, &str); 8] = [
 
 /// One of the eight levels, the open level after them, or one of the briefs after that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Level(u8);
+pub struct Level {
+    number: u8,
+    own: Option<Brief>,
+}
 
 impl Level {
-    pub const FIRST: Self = Self(1);
+    pub const FIRST: Self = Self::at(1);
     /// It has every part of the levels, no budget, and two more incidents. No known design passes them all.
-    pub const OPEN: Self = Self(9);
+    pub const OPEN: Self = Self::at(9);
+
+    const fn at(number: u8) -> Self {
+        Self { number, own: None }
+    }
 
     /// The eight, and the open level.
     pub fn all() -> impl Iterator<Item = Self> {
-        (1..=Self::OPEN.0).map(Self)
+        (1..=Self::OPEN.number).map(Self::at)
     }
 
+    /// The game's own briefs.
     pub fn briefs() -> impl Iterator<Item = Self> {
-        (Self::OPEN.0 + 1..).take(BRIEFS.len()).map(Self)
+        (Self::OPEN.number + 1..).take(STOCK.len()).map(Self::at)
     }
 
-    pub fn brief(self) -> Option<&'static Brief> {
-        BRIEFS.get(usize::from(self.0.checked_sub(Self::OPEN.0 + 1)?))
+    /// That of a teacher's own brief.
+    pub fn own(brief: Brief) -> Self {
+        Self { number: u8::MAX, own: Some(brief) }
     }
 
+    pub fn own_brief(self) -> Option<Brief> {
+        self.own
+    }
+
+    fn stock(self) -> Option<&'static Stock> {
+        STOCK.get(usize::from(self.number.checked_sub(Self::OPEN.number + 1)?))
+    }
+
+    pub fn brief(self) -> Option<Brief> {
+        self.stock().map(|stock| stock.brief).or(self.own)
+    }
+
+    /// Reads the [`Level::name`] of a brief.
     pub fn parse_brief(word: &str) -> Result<Self, Text> {
-        Self::briefs().find(|it| it.name() == word).ok_or_else(|| {
+        Self::briefs().find(|it| it.name() == word).or_else(|| Brief::of_code(word).map(Self::own)).ok_or_else(|| {
             let all = Vec::from_iter(Self::briefs().map(Self::name)).join(", ");
             text!("there is no brief `{word}`; the briefs are {all}", "没有 `{word}` 这份委托；委托有 {all}")
         })
+    }
+
+    /// Reads its [`Level::task`].
+    pub fn of_task(task: &str) -> Result<Self, Text> {
+        task.strip_prefix("brief-").map_or_else(|| Self::parse(task.trim_start_matches("level-")), Self::parse_brief)
+    }
+
+    /// Its part of an address.
+    pub fn query(self) -> String {
+        match self.own {
+            Some(brief) => Vec::from_iter(brief.pairs().iter().map(|(key, word)| format!("{key}={word}"))).join("&"),
+            None => format!("{}={}", self.kind(), self.name()),
+        }
+    }
+
+    fn kind(self) -> &'static str {
+        if self > Self::OPEN { "brief" } else { "level" }
     }
 
     /// What a message calls it.
@@ -59,7 +98,7 @@ impl Level {
     }
 
     pub fn numbered(number: u8) -> Option<Self> {
-        Self::all().find(|level| level.0 == number)
+        Self::all().find(|level| level.number == number)
     }
 
     /// Reads its [`Level::name`], or 9 for the open level.
@@ -75,14 +114,14 @@ impl Level {
 
     pub fn name(self) -> String {
         match self.brief() {
-            Some(brief) => brief.id.to_owned(),
+            Some(brief) => self.stock().map_or_else(|| brief.code(), |stock| stock.id.to_owned()),
             None if self == Self::OPEN => "open".to_owned(),
-            None => self.0.to_string(),
+            None => self.number.to_string(),
         }
     }
 
     pub fn number(self) -> u8 {
-        self.0
+        self.number
     }
 
     pub fn next(self) -> Option<Self> {
@@ -90,7 +129,7 @@ impl Level {
     }
 
     fn row(self) -> Option<&'static (u8, u8, &'static str)> {
-        LEVELS.get(usize::from(self.0) - 1)
+        LEVELS.get(usize::from(self.number) - 1)
     }
 
     pub fn budget(self) -> Option<u8> {
@@ -99,32 +138,38 @@ impl Level {
 
     /// The fewest coins that win it, as the long sweep finds them.
     pub fn cheapest(self) -> Option<u8> {
-        self.row().map(|row| row.1).or_else(|| self.brief().map(|_| self.solution().coins()))
+        self.row().map(|row| row.1).or_else(|| self.stock().map(|_| self.solution().coins()))
     }
 
-    /// One design that wins it. That of the open level is the last level's.
+    /// One design that wins it. Where none is known, it is the last level's.
     pub fn solution(self) -> Choices {
-        if let Some(brief) = self.brief() {
-            return Choices::parse(brief.cheapest).expect("they are choices");
+        if let Some(stock) = self.stock() {
+            return Choices::parse(stock.cheapest).expect("they are choices");
         }
-        let changes = LEVELS.iter().take(self.0.into()).map(|row| Choices::parse(row.2).expect("they are choices"));
+        let changes =
+            LEVELS.iter().take(self.number.into()).map(|row| Choices::parse(row.2).expect("they are choices"));
         changes.fold(Choices::default(), |design, changed| {
             changed.differences(Choices::default()).fold(design, |design, it| design.with(it, changed.get(it)))
         })
     }
 
-    /// Its task, which the open level and the briefs lack.
-    pub fn task(self) -> Option<&'static str> {
-        let all = ["level-1", "level-2", "level-3", "level-4", "level-5", "level-6", "level-7", "level-8"];
-        all.get(usize::from(self.0) - 1).copied()
+    /// Its task, which the open level lacks.
+    pub fn task(self) -> Option<String> {
+        (self != Self::OPEN).then(|| format!("{}-{}", self.kind(), self.name()))
     }
 
-    pub fn incidents(self) -> &'static [Incident] {
+    pub fn incidents(self) -> Vec<Incident> {
         match self.brief() {
-            Some(brief) => brief.incidents,
-            None if self == Self::OPEN => &Incident::ALL,
-            None => &Incident::ALL[..self.0.into()],
+            Some(brief) => brief.incidents(),
+            None if self == Self::OPEN => Incident::ALL.into(),
+            None => Incident::ALL[..self.number.into()].into(),
         }
+    }
+
+    /// Whether the solution of any level or of any of the game's briefs wins it.
+    pub fn has_known_winner(self) -> bool {
+        let solutions = Self::briefs().chain(Self::all()).map(Self::solution);
+        solutions.chain([Choices::default()]).any(|design| self.is_won_by(design))
     }
 
     /// The run of one of its cells.
@@ -149,15 +194,15 @@ impl Level {
         let start = Choices::default();
         let choices =
             Choice::all().fold(choices, |design, it| design.with(it, design.get(it).min(self.values(it).end - 1)));
-        let later = choices.differences(start).filter(|choice| choice.level() > self.0);
+        let later = choices.differences(start).filter(|choice| choice.level() > self.number);
         later.fold(choices, |design, choice| design.with(choice, start.get(choice))).pruned()
     }
 
     /// Why a design cannot be built in this level, at any price.
     pub fn refusal(self, choices: Choices) -> Option<Text> {
         let mut changed = choices.differences(Choices::default());
-        if let Some(choice) = changed.find(|choice| choice.level() > self.0) {
-            let (key, first, this) = (choice.param().key, choice.level(), self.0);
+        if let Some(choice) = changed.find(|choice| choice.level() > self.number) {
+            let (key, first, this) = (choice.param().key, choice.level(), self.number);
             return Some(text!(
                 "`{key}` can be chosen from level {first} on, and this is level {this}",
                 "`{key}` 从第 {first} 关起才能选，而这是第 {this} 关"

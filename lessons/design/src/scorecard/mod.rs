@@ -13,6 +13,7 @@ mod level;
 mod order_times;
 mod reason;
 mod runs;
+mod stock;
 mod targets;
 mod trouble;
 

@@ -82,8 +82,26 @@ impl Cell {
             .or_else(|| of_database(reason, choices));
         // A brief may forbid the wait that this sentence suggests.
         let retries = of_retries(reason, choices).filter(|_| self.targets.slow_ms_max.is_none());
-        let sentences = [cause, of_checks(self.symptom), retries].into_iter().flatten();
+        let sentences = [cause, of_checks(self.symptom), self.of_pages(choices), retries].into_iter().flatten();
         Some(Vec::from_iter(sentences.map(|(en, zh)| lang.pick(en, zh))).join(lang.pick(" ", "")))
+    }
+
+    /// Where orders may fail, the trouble of the database matters only through what it does to pages.
+    fn of_pages(&self, choices: Choices) -> Option<Words> {
+        let is_of_database = matches!(self.reason?, NoDatabase | WaitsForStandby);
+        if !is_of_database || self.targets.orders_percent > 0 || self.symptom != Symptom::NoFreeWorker {
+            return None;
+        }
+        Some(match choices.get(Choice::Queue) {
+            0 => (
+                "Orders may fail here. But they held the workers, so pages waited in endless queues until their users gave up.",
+                "这里允许订单失败。但订单占住了工作线程，页面请求只好在没有上限的队列里等到用户放弃。",
+            ),
+            _ => (
+                "Orders may fail here. But they held the workers, so pages found none free.",
+                "这里允许订单失败。但订单占住了工作线程，页面请求找不到空闲的线程。",
+            ),
+        })
     }
 
     fn wrong_result(&self, choices: Choices, lang: Lang) -> Option<String> {
@@ -140,10 +158,17 @@ impl Cell {
                 "The provider took repeated payments for new ones, so {twice} charged twice.",
                 "支付方把重复的扣款请求当成了新的，结果有 {twice} 笔订单被扣了两次款。"
             ),
+            Gone if choices.get(Choice::Standby) > 0 && choices.get(Choice::Failover) == 0 && !choices.has_raft() => {
+                say!(
+                    lang,
+                    "The primary is gone for good, and nothing told the standby to take over. So {lost} out of reach, which counts as lost.",
+                    "主库永久不可用，也没有谁让备库接替它。结果有 {lost} 笔已确认的订单无法访问，按丢失计算。"
+                )
+            }
             Gone => say!(
                 lang,
-                "The database with the orders is gone for good, and no other took over, so {lost} lost.",
-                "保存订单的数据库永久不可用，也没有别的数据库接替，结果丢失了 {lost} 笔已确认的订单。"
+                "The database with the orders is gone for good, and no other took over. So {lost} out of reach, which counts as lost.",
+                "保存订单的数据库永久不可用，也没有别的数据库接替。结果有 {lost} 笔已确认的订单无法访问，按丢失计算。"
             ),
             Late => say!(
                 lang,

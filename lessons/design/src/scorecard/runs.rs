@@ -1,15 +1,15 @@
 //! A run that is judged. It is played on a bare world for its verdict, and as a session to be watched or shared.
 
-use super::{Choices, Incident, JUDGED, Level, Targets};
+use super::{Address, Choices, Incident, JUDGED, Level, Targets};
 use crate::DesignLesson as This;
 use crate::books::ShopWorld;
 use crate::properties::Records;
-use crate::protocol::{Request, USERS};
+use crate::protocol::USERS;
 use crate::setup::PARAMS;
 use engine::sim::{Input, Micros, Schedule, World};
 use kit::entry::Opening;
 use kit::session::script::{Entry, Script};
-use kit::session::{Lesson, Params, Session};
+use kit::session::{Lesson, Params, Playable, Session};
 
 /// A run of a shop, with all that is done to it.
 #[derive(Clone, Debug, PartialEq)]
@@ -126,8 +126,11 @@ impl Level {
     /// The link that hands a design in for this level's task, if it solves the task.
     pub fn submission(self, choices: Choices, lesson: &Opening, seed: u64) -> Option<String> {
         let (task, mut run) = (self.task()?, (lesson.open)(choices.params(), seed).ok()?);
-        run.inject(kit::ask(USERS, &Request::Submit { level: self.number(), choices: choices.values() })).ok()?;
-        run.tasks().iter().find(|view| view.id == task)?.solved?;
+        run.inject(kit::ask(USERS, &Address::of(self, choices).submission())).ok()?;
+        match self.brief() {
+            Some(_) => run.stated_task()?.solved?,
+            None => run.tasks().iter().find(|view| view.id == task)?.solved?,
+        };
         run.link().ok()
     }
 }

@@ -1,15 +1,17 @@
-//! What a run must achieve. Besides these, nobody may be charged twice, and every confirmed order must be paid.
+//! What a run must achieve. Besides these, nobody may be charged twice.
 
 use super::TARGET_PERCENT;
 use engine::i18n::{Lang, say};
 use serde::{Deserialize, Serialize};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Targets {
     pub pages_percent: u32,
     pub orders_percent: u32,
     /// `None` if any number of confirmed orders may be lost.
     pub lost_max: Option<u32>,
+    /// The same for confirmed orders that are never charged.
+    pub unpaid_max: Option<u32>,
     /// The time within which 95 % of the confirmed orders must have been confirmed.
     pub slow_ms_max: Option<u32>,
     /// Whether the orders of a primary that is out of reach at the end count as lost.
@@ -29,6 +31,7 @@ impl Targets {
         pages_percent: TARGET_PERCENT,
         orders_percent: TARGET_PERCENT,
         lost_max: Some(0),
+        unpaid_max: Some(0),
         slow_ms_max: None,
         needs_reachable_orders: true,
     };
@@ -44,6 +47,10 @@ impl Targets {
 
     pub fn allows_lost(self, lost: u32) -> bool {
         self.lost_max.is_none_or(|most| lost <= most)
+    }
+
+    pub fn allows_unpaid(self, unpaid: u32) -> bool {
+        self.unpaid_max.is_none_or(|most| unpaid <= most)
     }
 
     pub fn allows_slow(self, slow_ms: u32) -> bool {
@@ -73,6 +80,15 @@ impl Targets {
         let slow = self.slow_ms_max.map(|ms| {
             say!(lang, " Of the confirmations, 95 % must come within {ms} ms.", "95% 的确认要在 {ms} 毫秒内到达。")
         });
-        served + &lost + &slow.unwrap_or_default() + lang.pick(" Charge each order once.", "每笔订单恰好扣款一次。")
+        let paid = match self.unpaid_max {
+            Some(0) => say!(lang, " Charge each order once.", "每笔订单恰好扣款一次。"),
+            Some(most) => say!(
+                lang,
+                " Charge no order twice, and leave at most {most} unpaid.",
+                "不得重复扣款，未扣款的订单最多 {most} 笔。"
+            ),
+            None => say!(lang, " Charge no order twice.", "不得重复扣款。"),
+        };
+        served + &lost + &slow.unwrap_or_default() + &paid
     }
 }

@@ -27,7 +27,7 @@ fn every_winner_wins_on_five_seeds_and_none_is_cheaper_than_the_page_says() {
         assert!(all.contains(&level.solution()), "{}", level.name());
         assert_eq!(all.iter().map(|it| it.coins()).min(), level.cheapest());
         for (winner, seed) in all.into_iter().flat_map(|it| seeds().into_iter().map(move |seed| (it, seed))) {
-            let failed = level.incidents().iter().find(|it| !level.trial(winner, **it, seed).passes());
+            let failed = level.incidents().into_iter().find(|it| !level.trial(winner, *it, seed).passes());
             assert_eq!(failed, None, "{}: {}, seed {seed}", level.name(), winner.words(" "));
             assert!(level.affords(winner) && level.refusal(winner).is_none());
         }
@@ -124,7 +124,7 @@ fn has_the_bare_parts(design: Choices, level: Level) -> bool {
 fn no_other_design_wins() {
     let count = if std::env::var_os("NETSPLIT_SWEEP").is_some() { usize::MAX } else { 1 };
     let search = |level: Level| {
-        let mut incidents = level.incidents().to_vec();
+        let mut incidents = level.incidents();
         let mut found = designs(level);
         found.retain(|design| has_the_bare_parts(*design, level));
         found.retain(|design| {
@@ -137,4 +137,17 @@ fn no_other_design_wins() {
     };
     let searched = || Level::briefs().take(count);
     assert_eq!(Vec::from_iter(searched().map(search)), Vec::from_iter(searched().map(winners)));
+}
+
+#[test]
+fn a_failure_is_explained_by_what_the_client_minds() {
+    for (id, changes, incident, words) in [
+        ("news", "servers=2", Incident::Database, "they held the workers"),
+        ("bank", "queue=endless checks=shallow", Incident::Encore, "pages waited in endless queues"),
+        ("bank", "failover=off", Incident::Encore, "nothing told the standby to take over"),
+    ] {
+        let (level, choices) = tempting(id, changes);
+        let told = level.trial(choices, incident, SEED).cell().explanation(choices, engine::i18n::Lang::En).unwrap();
+        assert!(told.contains(words), "{id}, {changes}: {told}");
+    }
 }

@@ -20,7 +20,7 @@ fn no_level_is_won_by_the_solution_of_the_one_before() {
 fn the_solution_of_a_task_is_that_of_its_level() {
     for (level, task) in numbered().zip((lesson_design::ENTRY.task_scripts)()) {
         let words = task.solution.lines().next().unwrap().splitn(6, ' ').last().unwrap();
-        assert_eq!((level.task(), Choices::parse(words)), (Some(task.id), Ok(level.solution())));
+        assert_eq!((level.task(), Choices::parse(words)), (Some(task.id.to_owned()), Ok(level.solution())));
         assert_eq!(level.cheapest(), Some(level.solution().coins()));
     }
 }
@@ -66,7 +66,7 @@ fn has_the_bare_parts(design: Choices, level: Level) -> bool {
 
 /// Levels only add incidents, so a design that is refuted stays so.
 fn solutions(level: Level, refuted: &mut BTreeSet<Choices>) -> Vec<Choices> {
-    let (mut all, mut incidents) = (designs(level), level.incidents().to_vec());
+    let (mut all, mut incidents) = (designs(level), level.incidents());
     all.retain(|design| has_the_bare_parts(*design, level) && !refuted.contains(design));
     all.retain(|design| {
         let failed = incidents.iter().position(|incident| !Trial::of(*design, *incident, SEED).passes());

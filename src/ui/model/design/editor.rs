@@ -69,8 +69,13 @@ impl Editor {
         self.foreign != Some(self.choices)
     }
 
+    /// The level and its design, whichever cell is open.
+    pub fn design(&self) -> Address {
+        Address::of(self.level, self.choices)
+    }
+
     pub fn address(&self) -> Address {
-        Address { cell: self.pressed, ..Address::of(self.level, self.choices) }
+        Address { cell: self.pressed, ..self.design() }
     }
 
     pub fn change(&mut self, choices: Choices) {
@@ -99,7 +104,7 @@ impl Editor {
 
     /// The incident to test next. The newest comes first, since the learner works on that one.
     pub fn wanted(&self) -> Option<Incident> {
-        let newest_first = self.level.incidents().iter().rev().copied();
+        let newest_first = self.level.incidents().into_iter().rev();
         self.pressed.into_iter().chain(newest_first).find(|incident| self.fresh(*incident).is_none())
     }
 

@@ -1,8 +1,9 @@
-use super::asked::Asked;
+use super::asked::{Asked, with_wording, wording};
 use super::drafts::Drafts;
 use super::drawing::{COLUMN, plates, wires};
 use super::editor::{Editor, Tested, Trend};
 use super::part::{Part, chosen};
+use crate::homework::briefs::Wording;
 use crate::lessons::design::scorecard::{Address, Choice, Choices, Cure, Incident, Level, SEED, Trial};
 use crate::ui::model::route::asks_designer;
 
@@ -76,6 +77,15 @@ fn a_damaged_or_impossible_address_names_its_cause() {
         ("brief=bakery", "no brief `bakery`"),
         ("brief=news&cell=rush", "the brief `news` has no incident `rush`"),
         ("brief=news&level=2", "together with a level"),
+        ("budget=5&incidents=loss", "from 8 to 60"),
+        ("budget=13", "lacks `incidents`"),
+        ("budget=13&incidents=loss,flood", "no incident `flood`"),
+        ("budget=13&incidents=loss&pages=99.5", "`pages` cannot be `99.5`"),
+        ("budget=13&incidents=loss&ms=-200", "`ms` cannot be `-200`"),
+        ("budget=13&incidents=loss&budget=14", "two different values"),
+        ("budget=13&incidents=loss&title=%E4", "title or the story is damaged"),
+        ("task=brief-13-1024-95-95-0-0-any", "no brief"),
+        ("run=2.abc", "run is damaged"),
         ("cell=flood", "no incident `flood`"),
     ];
     for (query, cause) in cases {
@@ -229,4 +239,23 @@ fn each_cure_has_a_part_that_offers_it_and_a_story_that_exists() {
             assert!(crate::lessons::story_names(lesson).contains(&story), "{cure:?}: {lesson} has no story {story}");
         }
     }
+}
+
+#[test]
+fn a_teachers_brief_survives_its_link_and_is_refused_if_that_is_cut_short() {
+    let read = |query: &str| Asked::read(query).map(|asked| asked.level);
+    let own = read("budget=13&incidents=loss,database,spares&lost=10&ms=2200").unwrap().unwrap();
+    assert_eq!(own.brief(), Level::parse_brief("taxi").unwrap().brief());
+    assert_eq!(own.task().as_deref(), Some("brief-13-8210-95-95-10-0-2200"));
+    let words = Wording { title: "Cabs & co".into(), story: "雨天 course=1 #".into() };
+    let query = with_wording(&format!("?{}", own.query()), &words).split_off(1);
+    for query in [query.clone(), query.replace(',', "%2C"), query.replace('&', "&amp;"), format!("{query})。")] {
+        assert_eq!((read(&query), wording(&query)), (Ok(Some(own)), Ok(words.clone())), "{query}");
+    }
+    for end in "title=C".len()..query.len() {
+        assert!(read(&query[..end]).is_err(), "{}", &query[..end]);
+    }
+    assert_eq!(read(&format!("task={}", own.task().unwrap())), Ok(Some(own)));
+    assert!(own.has_known_winner() && !read("budget=8&incidents=server").unwrap().unwrap().has_known_winner());
+    assert!(read("write=1").is_ok() && Asked::read("write=1").unwrap().is_writing);
 }

@@ -7,6 +7,7 @@ use crate::i18n::{Lang, say};
 use crate::session::lesson_of;
 use crate::strings::LabStrings;
 use crate::ui::browser::texts;
+use crate::ui::model::route::{DESIGN, as_scorecard, is_level};
 use crate::ui::site::hand_in::run_address;
 use crate::ui::widgets::icons::{Sign, icon};
 use std::cmp::Reverse;
@@ -127,8 +128,10 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
 
 /// A link to the run of a hand-in, if it has one. It opens beside the results.
 fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
+    let is_design = one.task.as_ref().and_then(|task| task.rsplit('/').next()).is_some_and(is_level);
     let address = |link: &String| match one.is_program() {
         true => Some(run_address(workshop::ID, link)),
+        false if is_design => Some(as_scorecard(&run_address(DESIGN, link))),
         false => Some(run_address(&lesson_of(link).ok()?, link)),
     };
     match one.link.as_ref().and_then(address) {

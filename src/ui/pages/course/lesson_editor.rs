@@ -7,7 +7,7 @@ use crate::lessons::{self, Entry};
 use crate::session::Params;
 use crate::strings::LabStrings;
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::model::route::Page;
+use crate::ui::model::route::{DESIGN, Page};
 use crate::ui::model::stories::{demonstration, is_offered};
 use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::site::map::minutes;
@@ -52,6 +52,7 @@ impl Choosing<'_> {
                         aria-label={format!("{}: {title}", lab.guide)}>{ lab.guide }</a>
                 </div>
                 if place.is_some() { { for [Kind::Stories, Kind::Tasks, Kind::Variants].map(|kind| self.list(kind)) } }
+                if place.is_some() && id == DESIGN { { super::brief_editor::chooser(self.syllabus, self.set, self.lang) } }
             </li>
         }
     }

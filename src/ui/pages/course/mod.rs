@@ -1,13 +1,14 @@
 //! A course: the lessons that a teacher chose, limited to the parts chosen from each.
 
+mod brief_editor;
 pub(super) mod editor;
 mod lesson_editor;
 mod overview;
 mod student_id;
 
 use super::homework::assignments;
-use super::homework::storage;
 use super::homework::task_row::{Of, task_row};
+use super::homework::{briefs, storage};
 use super::lesson_prose::{Words, use_words};
 use crate::homework::course::{Chosen, Trouble};
 use crate::homework::syllabus::Syllabus;
@@ -195,6 +196,7 @@ fn lesson(
     let solved = solved_before(id);
     let of = Of { lesson: id, prose: words.of(id), solved: &solved, course: Some(query), on_hand_in, lang };
     let route = LessonRoute { course: Some(query.to_owned()), ..LessonRoute::start(id) };
+    let briefs = syllabus.briefs_of(id).iter().map(|brief| briefs::row(&of, brief));
     let (ways, length) = stories(entry, syllabus, &route, lang);
     html! {
         <li key={id} class="beside__lesson" data-lesson={id}>
@@ -204,7 +206,7 @@ fn lesson(
                 { tile::picture(lessons::tile_picture(id), lang) }
             </div>
             { ways }
-            <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)) }</ol>
+            <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)).chain(briefs) }</ol>
             if !names.is_empty() {
                 <p data-role="variants">
                     { fill(lab.course_variants, &[&names.join(lab.comma)]) }

@@ -16,7 +16,7 @@ pub struct Client {
 }
 
 pub fn client(level: Level) -> Option<&'static Client> {
-    let id = level.brief()?.id;
+    let id = level.name();
     CLIENTS.iter().find(|client| client.brief == id)
 }
 
@@ -87,7 +87,7 @@ static CLIENTS: &[Client] = &[
     Client {
         brief: "taxi",
         name: Text::new("Taxi", "打车"),
-        wish: Text::new("“Answer quickly, whatever breaks.”", "“不管什么坏了，都要快点答复。”"),
+        wish: Text::new("“Better quick than certain.”", "“答复快，比万无一失更要紧。”"),
         story: Text::new(
             "“We send taxis. A rider in the rain will not wait. If we lose a few bookings, they can call again.”",
             "“我们派出租车。雨中的乘客不会等。丢几笔订单的话，他们可以再叫一次。”",

@@ -1,25 +1,24 @@
 //! The state of the page. It keeps the address, the drafts and the thread in step with the editor.
 
+use super::address::{query, replace_address};
+use super::judging::Judging;
 use super::kept;
-use super::progress::{drafts, keep_draft, keep_won_brief};
+use super::progress::{drafts, keep_draft};
 use super::search::Search;
 use super::watch::Watched;
-use super::work::{News, Order};
+use super::work::News;
 use crate::i18n::Text;
 use crate::lessons::design::scorecard::{Address, Choices, Incident, Level};
-use crate::session::TaskView;
 use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::{bring, focus_on, is_on_page};
 use crate::ui::browser::settings::{Prefs, Settings};
-use crate::ui::browser::{enrolment, keyboard, site_url};
-use crate::ui::lab::thread::Thread;
+use crate::ui::browser::{keyboard, site_url};
 use crate::ui::lesson_page::watching::Standing;
 use crate::ui::model::design::asked::Asked;
-use crate::ui::model::design::editor::{Editor, Tested};
+use crate::ui::model::design::editor::Editor;
 use crate::ui::model::design::part::Part;
-use crate::ui::model::route::{DESIGN, asks_designer, only_lang};
-use crate::ui::site::progress::keep_solved;
+use crate::ui::model::route::asks_designer;
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
@@ -33,6 +32,7 @@ pub enum Overlay {
     Share,
     HandIn,
     Ending,
+    BriefForm,
 }
 
 pub enum Msg {
@@ -78,16 +78,10 @@ pub struct Controller {
     /// Counts the runs that were opened, since each needs a new stage.
     pub runs_opened: u32,
     pub search: Search,
-    pub has_thread_failed: bool,
-    /// Whether the browser has refused to keep something.
+    pub judging: Judging,
+    /// Whether the browser has refused to keep a design.
     pub is_unkept: bool,
-    on_standing: Callback<Standing>,
-    thread: Option<Thread>,
-    is_thread_busy: bool,
-    /// The win that was last handed to the thread.
-    submitted: Option<Address>,
-    /// That win, if the thread could make no link for it.
-    unrecorded: Option<Address>,
+    link: html::Scope<Self>,
     /// Whether the page before this one in the history is the design.
     has_come_from_design: bool,
     /// What gets the focus once it is drawn.
@@ -97,23 +91,6 @@ pub struct Controller {
 
 fn window() -> web_sys::Window {
     web_sys::window().expect("a page has a window")
-}
-
-/// It keeps the language that the present address asks for.
-pub fn hash_of(address: Address) -> String {
-    let mut hash = address.hash(enrolment::course().as_deref());
-    let present = site_url::asked();
-    let own = present.split("course=").next().and_then(|own| own.split_once('?'));
-    if let Some(lang) = own.and_then(|(_, query)| only_lang(query)) {
-        hash.insert_str(hash.find("&course=").unwrap_or(hash.len()), &format!("&lang={}", lang.tag()));
-    }
-    hash
-}
-
-/// Changes the address without a new entry in the history, and without an event.
-fn replace_address(address: Address) {
-    // A browser that limits such calls leaves the address a change behind.
-    let _ = window().history().and_then(|it| it.replace_state_with_url(&JsValue::NULL, "", Some(&hash_of(address))));
 }
 
 fn on_key(event: &Event) -> Option<Msg> {
@@ -170,13 +147,9 @@ impl Component for Controller {
             watched: None,
             runs_opened: 0,
             search: Search::Idle,
-            has_thread_failed: false,
+            judging: Judging::default(),
             is_unkept: false,
-            on_standing: ctx.link().callback(Msg::Standing),
-            thread: None,
-            is_thread_busy: false,
-            submitted: None,
-            unrecorded: None,
+            link: ctx.link().clone(),
             has_come_from_design: false,
             focus: None,
             _listeners: (listeners, handle),
@@ -211,14 +184,19 @@ impl Component for Controller {
                 Msg::Show(Some(overlay))
             }),
             Msg::Standing(standing) => self.watched.iter_mut().for_each(|watched| watched.set_standing(standing)),
-            Msg::Show(overlay) => self.overlay = overlay,
+            Msg::Show(overlay) => {
+                if matches!(self.overlay, Some(Overlay::BriefForm)) && self.watched.is_none() {
+                    replace_address(self.editor.address());
+                }
+                self.overlay = overlay;
+            }
             Msg::Watch(incident) => self.watch(incident, true),
             Msg::Back => self.back(),
             Msg::Search => self.search.toggle(self.editor.choices, ctx.link().callback(Msg::SearchNews)),
             Msg::SearchNews(news) => self.search.take(news),
             Msg::WatchFind => self.watch_find(),
-            Msg::News(news) => self.take(news),
-            Msg::TryAgain => self.try_again(),
+            Msg::News(news) => self.judging.take(&mut self.editor, news),
+            Msg::TryAgain => self.judging.try_again(),
         }
         self.work(ctx);
         true
@@ -247,11 +225,16 @@ impl Controller {
         if !asks_designer(&hash) {
             return;
         }
-        let (asked, drafts) = (Asked::read(hash.split_once('?').map_or("", |(_, query)| query)), drafts());
+        let (asked, drafts) = (Asked::read(&query()), drafts());
         self.problem = asked.as_ref().err().cloned();
+        self.overlay = None;
+        let is_writing = asked.as_ref().is_ok_and(|asked| asked.is_writing);
+        if is_writing {
+            self.link.send_message(Msg::Fetch(Overlay::BriefForm));
+        }
         let Ok(address) = asked.map(|asked| drafts.open(asked)) else { return };
         let was_watched = self.watched.take().map(|watched| watched.incident);
-        if Address::of(address.level, address.choices) != self.design() {
+        if Address::of(address.level, address.choices) != self.editor.design() {
             let own = [drafts.of(address.level), drafts.carried_into(address.level)];
             self.editor = Editor::new(address, own.contains(&address.choices));
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
@@ -267,9 +250,12 @@ impl Controller {
             self.editor.undone = kept::undo(&self.editor);
         }
         self.editor.pressed = address.cell;
-        replace_address(address);
+        // The form keeps its address until it closes, so that a reload shows it again.
+        if !is_writing {
+            replace_address(address);
+        }
         if address.is_watched {
-            let on_standing = self.on_standing.clone();
+            let on_standing = self.link.callback(Msg::Standing);
             self.put_on_stage(match address.cell {
                 Some(incident) => Watched::of_cell(&self.editor, incident, on_standing),
                 None => kept::find(&self.editor).and_then(|link| Watched::of_link(&link, on_standing)),
@@ -322,7 +308,7 @@ impl Controller {
             self.leave_design();
         }
         replace_address(Address { is_watched: true, ..self.editor.address() });
-        self.put_on_stage(Watched::of_cell(&self.editor, incident, self.on_standing.clone()));
+        self.put_on_stage(Watched::of_cell(&self.editor, incident, self.link.callback(Msg::Standing)));
     }
 
     fn put_on_stage(&mut self, watched: Option<Watched>) {
@@ -332,7 +318,7 @@ impl Controller {
     fn watch_find(&mut self) {
         if let Search::Found(find) = &self.search {
             kept::keep_find(&self.editor, &find.link);
-            self.put_on_stage(Watched::of_link(&find.link, self.on_standing.clone()));
+            self.put_on_stage(Watched::of_link(&find.link, self.link.callback(Msg::Standing)));
             self.leave_design();
             // Elsewhere this address shows the design. The run has a link of its own, under *Share*.
             replace_address(Address { cell: None, is_watched: true, ..self.editor.address() });
@@ -353,67 +339,9 @@ impl Controller {
         }
     }
 
-    /// Whether a win is still on its way into the reader's homework. Leaving the page would lose it.
-    pub(super) fn is_recording(&self) -> bool {
-        self.is_thread_busy && self.submitted == Some(self.design())
-    }
-
-    /// Whether the design wins, but could not be put into the reader's homework.
-    pub(super) fn is_unrecorded(&self) -> bool {
-        self.unrecorded == Some(self.design())
-    }
-
-    /// The level and its design, whichever cell is open.
-    fn design(&self) -> Address {
-        Address::of(self.editor.level, self.editor.choices)
-    }
-
-    fn try_again(&mut self) {
-        self.has_thread_failed = false;
-        if self.unrecorded.take().is_some() {
-            self.submitted = None;
-        }
-    }
-
-    /// Gives the thread its next order, if it is free and there is one.
     fn work(&mut self, ctx: &Context<Self>) {
-        let (editor, win) = (&self.editor, self.design());
-        if self.is_thread_busy || self.has_thread_failed || self.problem.is_some() {
-            return;
-        }
-        let order = match editor.wanted() {
-            Some(incident) => Order::Test(editor.level, editor.choices, incident),
-            None if editor.level.brief().is_some() => {
-                self.is_unkept |= editor.is_won() && editor.is_own() && !keep_won_brief(editor.level);
-                return;
-            }
-            None if editor.is_won() && editor.is_own() && self.submitted != Some(win) => {
-                self.submitted = Some(win);
-                Order::Submit(win.level, win.choices, enrolment::seed(1))
-            }
-            None => return,
-        };
-        match &self.thread {
-            Some(thread) => thread.order(&order.bytes()),
-            None => self.thread = order.start(ctx.link().callback(Msg::News)),
-        }
-        (self.is_thread_busy, self.has_thread_failed) = (self.thread.is_some(), self.thread.is_none());
-    }
-
-    fn take(&mut self, news: Option<News>) {
-        self.is_thread_busy = false;
-        match news {
-            // Another level may have other targets.
-            Some(News::Tested(level, ..)) if level != self.editor.level => {}
-            Some(News::Tested(_, choices, incident, cell)) => self.editor.take(incident, Tested { choices, cell }),
-            Some(News::Submitted(_, None)) => self.unrecorded = self.submitted,
-            Some(News::Submitted(level, link)) => {
-                self.unrecorded = None;
-                let solved = level.task().map(|id| TaskView { id, params: &[], fits: true, solved: Some(0) });
-                let (_, is_kept) = keep_solved(DESIGN, solved.as_slice(), &Callback::from(move |()| link.clone()));
-                self.is_unkept |= !is_kept;
-            }
-            _ => (self.thread, self.has_thread_failed, self.submitted) = (None, true, None),
+        if self.problem.is_none() {
+            self.judging.work(&self.editor, ctx.link().callback(Msg::News));
         }
     }
 }

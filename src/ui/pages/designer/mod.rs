@@ -1,11 +1,15 @@
 //! The page *Design a system*, `#/design`. It is a chunk of its own, and its decisions are in `model::design`.
 
+mod address;
 mod board;
+mod brief_form;
 mod chart;
-mod clients;
+pub(super) mod clients;
 mod controller;
 mod ending;
 mod icons;
+mod intro;
+mod judging;
 mod kept;
 mod outcome;
 mod progress;

@@ -1,8 +1,9 @@
 //! What is said once every incident is passed, and the way on.
 
+use super::address::hash_of;
 use super::clients::client;
-use super::controller::{Controller, Msg, Overlay, hash_of};
-use super::progress::{drafts, next_brief};
+use super::controller::{Controller, Msg, Overlay};
+use super::progress::{drafts, is_won, next_brief};
 use super::words;
 use crate::i18n::say;
 use crate::lessons::design::scorecard::{Address, Level};
@@ -12,33 +13,40 @@ use yew::prelude::*;
 impl Controller {
     pub(super) fn outcome(&self, ctx: &Context<Self>) -> Option<Html> {
         let (lang, editor) = (self.prefs.lang(), &self.editor);
-        if !editor.has_passed_all() || self.is_recording() || self.is_unrecorded() {
+        if !editor.has_passed_all()
+            || self.judging.is_recording(&self.editor)
+            || self.judging.is_unrecorded(&self.editor)
+        {
             return None;
         }
-        let (coins, cheapest) = (editor.choices.coins(), editor.level.cheapest()?);
+        let (coins, cheapest) = (editor.choices.coins(), editor.level.cheapest());
         if !editor.is_won() {
             let words =
                 lang.pick("Everything passes, but the design is over the budget.", "全部通过，但设计超出了预算。");
             return Some(html! { <p class="notice outcome" data-role="over">{ words }</p> });
         }
-        let words = match coins <= cheapest {
+        let words = match cheapest {
             _ if !editor.is_own() => say!(
                 lang,
                 "This design wins. It came with a link, so the win is not yours.",
                 "这个设计能过关。它来自链接，所以不算你通过。"
             ),
-            true => say!(
+            None => say!(lang, "Won with {coins} coins.", "用 {coins} 枚金币过关。"),
+            Some(cheapest) if coins <= cheapest => say!(
                 lang,
                 "Won with {coins} coins. No design does it for less.",
                 "用 {coins} 枚金币过关。没有更省的设计了。"
             ),
-            false => say!(
+            Some(cheapest) => say!(
                 lang,
                 "Won with {coins} coins. It can be done with {cheapest}.",
                 "用 {coins} 枚金币过关。其实 {cheapest} 枚就够。"
             ),
         };
-        let next = editor.level.next();
+        let next = match editor.level.next() {
+            Some(next) if next.brief().is_some() => Level::briefs().find(|it| *it != editor.level && !is_won(*it)),
+            next => next,
+        };
         Some(html! {
             <div class="outcome outcome--won" data-role="won">
                 <p>{ icon(Sign::Holds) }{ words }</p>
@@ -50,7 +58,7 @@ impl Controller {
                 }
                 { next_brief().filter(|_| next == Some(Level::OPEN)).map(|brief| self.onward(brief, "next-brief")) }
                 { next.map(|next| self.onward(next, "next-level")) }
-                if next.is_none() {
+                if Level::briefs().last() == Some(editor.level) {
                     <button type="button" class="btn btn--primary" data-role="sum-up" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::Ending))}>
                         { lang.pick("The end: what each cure cost", "结语：每种对策的代价") }
                     </button>

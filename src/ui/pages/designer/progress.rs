@@ -6,40 +6,27 @@ use crate::ui::model::design::drafts::Drafts;
 use crate::ui::model::route::DESIGN;
 use crate::ui::site::progress::solved_before;
 
-fn key(what: &str) -> String {
-    format!("{what}.{DESIGN}{}", enrolment::scope())
+fn drafts_key() -> String {
+    format!("drafts.{DESIGN}{}", enrolment::scope())
 }
 
-pub fn won_levels() -> Vec<Level> {
-    let solved = solved_before(DESIGN);
-    Level::all().filter(|level| solved.iter().any(|task| Some(&*task.id) == level.task())).collect()
-}
-
-/// A brief is no task, since a new task would change the marks of courses that set the whole lesson.
-pub fn won_briefs() -> Vec<Level> {
-    let names = storage::get(&key("briefs")).unwrap_or_default();
-    names.split_whitespace().filter_map(|name| Level::parse_brief(name).ok()).collect()
-}
-
-/// Returns whether the browser has kept it.
-pub fn keep_won_brief(brief: Level) -> bool {
-    let names = storage::get(&key("briefs")).unwrap_or_default();
-    won_briefs().contains(&brief) || storage::set(&key("briefs"), &format!("{names} {}", brief.name()))
+pub fn is_won(level: Level) -> bool {
+    level.task().is_some_and(|task| solved_before(DESIGN).iter().any(|it| it.id == task))
 }
 
 /// The first that is not won yet, or else the first.
 pub fn next_brief() -> Option<Level> {
-    let won = won_briefs();
-    Level::briefs().min_by_key(|brief| won.contains(brief))
+    Level::briefs().min_by_key(|brief| is_won(*brief))
 }
 
 pub fn drafts() -> Drafts {
-    Drafts(storage::get(&key("drafts")).unwrap_or_default()).with_won(won_levels().into_iter())
+    Drafts(storage::get(&drafts_key()).unwrap_or_default())
+        .with_won(Vec::from_iter(Level::all().chain(Level::briefs()).filter(|it| is_won(*it))).into_iter())
 }
 
 /// Returns whether the browser has kept it.
 pub fn keep_draft(level: Level, choices: Choices) -> bool {
     let mut drafts = drafts();
     drafts.keep(level, choices);
-    storage::set(&key("drafts"), &drafts.0)
+    storage::set(&drafts_key(), &drafts.0)
 }

@@ -37,7 +37,7 @@ fn losses(cell: &Cell, lang: Lang) -> Html {
             return rule(false, say!(lang, "the stored orders are out of reach", "已保存的订单无法访问"));
         }
         (0, _) => say!(lang, "no confirmed order lost", "已确认的订单都在"),
-        (lost, _) if cell.is_primary_away && cell.targets.needs_reachable_orders => {
+        (lost, _) if cell.is_primary_away && cell.targets.needs_reachable_orders && !cell.targets.allows_lost(lost) => {
             say!(lang, "{lost} orders out of reach for good", "{lost} 笔订单永久无法访问")
         }
         (lost, Some(0)) => say!(lang, "{lost} lost", "丢失 {lost} 笔"),
@@ -51,23 +51,26 @@ fn losses(cell: &Cell, lang: Lang) -> Html {
 pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
     let Cell { targets, slow_ms, .. } = *cell;
     let [pages, orders] = [cell.pages, cell.orders].map(|share| share.percent());
-    let target = targets.pages_percent;
-    let needed = match targets.orders_percent {
-        0 => say!(lang, "only pages count, and need {target} %", "只看页面请求，须达到 {target}%"),
-        _ => say!(lang, "the lower one must reach {target} %", "较低的一项须达到 {target}%"),
+    let (target, needed) = match cell.do_orders_decide() {
+        true => (targets.orders_percent, say!(lang, "orders need {} %", "订单须达到 {}%", targets.orders_percent)),
+        false => (targets.pages_percent, say!(lang, "pages need {} %", "页面请求须达到 {}%", targets.pages_percent)),
     };
     let slow = |most| say!(lang, "95 % within {slow_ms} ms (at most {most})", "95% 在 {slow_ms} 毫秒内（最多 {most}）");
+    let of_orders = match targets.orders_percent {
+        0 => say!(lang, "{orders} % of orders (allowed)", "{orders}% 的订单（允许）"),
+        _ => say!(lang, "{orders} % of orders", "{orders}% 的订单"),
+    };
     let percent = cell.served_percent();
     let was = before.map_or(0, Cell::served_percent);
     html! {
         <ul class="rules">
-            { rule(pages >= target, say!(lang, "{pages} % of pages", "{pages}% 的页面请求")) }
-            { rule(orders >= targets.orders_percent, say!(lang, "{orders} % of orders", "{orders}% 的订单")) }
+            { rule(pages >= targets.pages_percent, say!(lang, "{pages} % of pages", "{pages}% 的页面请求")) }
+            { rule(orders >= targets.orders_percent, of_orders) }
             <li class="rules__target">{ needed }</li>
             <li class={classes!("meter", (percent < target).then_some("meter--low"), (percent < was).then_some("meter--fallen"))} aria-hidden="true"
                 ~style={format!("--now: {percent}%; --was: {was}%; --target: {target}%")} />
             { losses(cell, lang) }
-            { rule(cell.twice + cell.unpaid == 0, charges(cell, lang)) }
+            { rule(cell.charges_rightly(), charges(cell, lang)) }
             { targets.slow_ms_max.map(|most| rule(targets.allows_slow(slow_ms), slow(most))) }
         </ul>
     }
@@ -79,7 +82,7 @@ pub fn lamps(cell: &Cell, lang: Lang) -> Vec<Lamp> {
     let lamp = |en, zh, is_met| Lamp::new(lang.pick(en, zh), Some(is_met));
     let mut all = vec![lamp("service", "服务率", cell.serves_enough())];
     all.extend(targets.lost_max.map(|_| lamp("storage", "保存订单", targets.allows_lost(cell.lost))));
-    all.push(lamp("payments", "扣款", cell.twice + cell.unpaid == 0));
+    all.push(lamp("payments", "扣款", cell.charges_rightly()));
     all.extend(targets.slow_ms_max.map(|_| lamp("speed", "速度", targets.allows_slow(cell.slow_ms))));
     all
 }

@@ -92,13 +92,13 @@ impl Controller {
         let (lang, strings) = (self.prefs.lang(), self.prefs.strings());
         html! {
             <>
-                if self.has_thread_failed {
+                if self.judging.has_failed {
                     <p class="notice notice--bad" role="alert">
                         { lang.pick("The tests could not run. Check your connection. ", "测试没能运行，请检查网络连接。") }
                         <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::TryAgain)}>{ strings.try_again }</button>
                     </p>
                 }
-                if self.is_unrecorded() {
+                if self.judging.is_unrecorded(&self.editor) {
                     <p class="notice notice--bad" role="alert" data-role="unrecorded">
                         { lang.pick(
                             "This design wins, but the win could not be recorded, so it is not in your homework. If trying again does not help, save the page’s address and report it. ",
@@ -107,7 +107,7 @@ impl Controller {
                         <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::TryAgain)}>{ strings.try_again }</button>
                     </p>
                 }
-                if self.is_unkept {
+                if self.is_unkept || self.judging.is_unkept {
                     <p class="notice" role="alert">{ lang.pick(
                         "This browser keeps nothing. Save the page’s address to keep your design, and hand in before you leave.",
                         "这个浏览器不保存任何内容。请保存页面地址以保留设计，并在离开之前提交。",

@@ -1,16 +1,19 @@
 //! How the page is composed.
 
-use super::controller::{Controller, Msg, Overlay, hash_of};
-use super::progress::{drafts, next_brief, won_briefs, won_levels};
+use super::address::{hash_of, wording_of};
+use super::brief_form::BriefForm;
+use super::controller::{Controller, Msg, Overlay};
+use super::progress::{drafts, is_won, next_brief};
 use super::{chart, words};
 use crate::i18n::{Lang, Text, say};
 use crate::lessons::design::ABOUT;
 use crate::lessons::design::scorecard::{Address, Choice, Level};
 use crate::ui::browser::{classroom_url, enrolment, site_url};
+use crate::ui::model::design::asked::with_wording;
 use crate::ui::model::design::editor::Trend;
 use crate::ui::model::route::{DESIGN, LessonRoute, is_level};
 use crate::ui::site::hand_in::{HandIn, kept_runs};
-use crate::ui::site::progress::{frame_warning, solved_before};
+use crate::ui::site::progress::solved_before;
 use crate::ui::site::share::CopyField;
 use crate::ui::site::shell::Shell;
 use crate::ui::widgets::dialog::Dialog;
@@ -46,6 +49,11 @@ impl Controller {
                 <button type="button" class="btn btn--quiet" data-role="hand-in" onclick={show(Overlay::HandIn)}>
                     { icon(Sign::Copy) }{ lang.pick("Hand in my levels", "提交已通过的关卡") }
                 </button>
+                if site_url::packed_course().is_none() {
+                    <button type="button" class="btn btn--quiet" data-role="write" onclick={show(Overlay::BriefForm)}>
+                        { icon(Sign::Plus) }{ lang.pick("Write a brief", "编写委托") }
+                    </button>
+                }
             </>
         };
         html! {
@@ -61,9 +69,9 @@ impl Controller {
 
     /// No level is locked, so that a lecturer can open the last.
     fn levels(&self, is_in_bar: bool) -> Html {
-        let (lang, won, drafts) = (self.prefs.lang(), [won_levels(), won_briefs()].concat(), drafts());
+        let (lang, drafts) = (self.prefs.lang(), drafts());
         let link = |level: Level| {
-            let is_won = won.contains(&level);
+            let is_won = is_won(level);
             let (is_here, name) = (level == self.editor.level, words::level_name(level, lang));
             let choices = if is_here { self.editor.choices } else { drafts.of(level) };
             let spoken = if is_won { say!(lang, "{name}, won", "{name}，已通过") } else { name.clone() };
@@ -105,23 +113,11 @@ impl Controller {
 
     fn editing(&self, ctx: &Context<Self>) -> Html {
         let (lang, editor) = (self.prefs.lang(), &self.editor);
-        let (title, intro) = words::level(editor.level, lang);
         let incident = editor.open_cell();
         let chart = editor.latest(incident).map(|it| chart::of_cell(incident, &it.cell, editor.before(incident), lang));
         html! {
             <>
-                <header class="designer__intro">
-                    <p class="designer__level">{ words::level_name(editor.level, lang) }</p>
-                    <h1 tabindex="-1">{ title }</h1>
-                    { frame_warning("notice", lang) }
-                    <p class="designer__story">{ intro }</p>
-                    if let Some(brief) = editor.level.brief() {
-                        <p class="designer__targets" data-role="targets">
-                            { brief.targets.words(lang) }
-                            <small>{ lang.pick(" The clients, prices and targets are invented.", "客户、价格和目标都是虚构的。") }</small>
-                        </p>
-                    }
-                </header>
+                { super::intro::intro(editor, lang) }
                 <div class="designer__head">
                     <p data-role="news">{ self.news(lang) }</p>
                     { self.purse(ctx) }
@@ -183,7 +179,7 @@ impl Controller {
     /// What a screen reader is told once a scorecard is whole.
     fn announcement(&self, lang: Lang) -> String {
         let editor = &self.editor;
-        if !editor.is_tested() || self.is_recording() || self.is_unrecorded() {
+        if !editor.is_tested() || self.judging.is_recording(&self.editor) || self.judging.is_unrecorded(&self.editor) {
             return String::new();
         }
         let left = editor.left_after(editor.choices).map(|left| words::left(left, lang)).unwrap_or_default();
@@ -218,7 +214,7 @@ impl Controller {
             html! { <tr><th scope="row">{ name }</th><td>{ value }</td><td>{ choices.price(choice) }</td></tr> }
         };
         match overlay {
-            Overlay::HandIn if won_levels().is_empty() => html! {
+            Overlay::HandIn if !solved_before(DESIGN).iter().any(|it| is_level(&it.id)) => html! {
                 <Dialog title={lang.pick("Hand in my levels", "提交已通过的关卡")} {on_close}>
                     <p>{ lang.pick("You have not won a level yet. Win one, and you can hand it in here.", "你还没有通过任何一关。过关之后，就可以在这里提交。") }</p>
                 </Dialog>
@@ -228,6 +224,9 @@ impl Controller {
             }
             Overlay::Ending => html! {
                 <Dialog title={lang.pick("There is no best design", "没有最好的设计")} {on_close}>{ super::ending::ending(choices, lang) }</Dialog>
+            },
+            Overlay::BriefForm => html! {
+                <Dialog title={lang.pick("Write a brief", "编写委托")} {on_close}><BriefForm from={self.editor.level} {lang} /></Dialog>
             },
             Overlay::Bill => html! {
                 <Dialog title={lang.pick("The bill", "账单")} {on_close}>
@@ -239,7 +238,9 @@ impl Controller {
             },
             Overlay::Share => {
                 let address = Address { is_watched: self.watched.is_some(), ..self.editor.address() };
-                let text = classroom_url::for_others(&(site_url::site() + &address.hash(None)));
+                let text = classroom_url::for_others(
+                    &(site_url::site() + &with_wording(&address.hash(None), &wording_of(address.level))),
+                );
                 html! {
                     <Dialog title={lang.pick("Share this design", "分享这个设计")} {on_close}>
                         { classroom_url::note(self.prefs.strings(), &text) }

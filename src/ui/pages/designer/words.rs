@@ -21,6 +21,7 @@ pub fn level_name(level: Level, lang: Lang) -> String {
         return client.name.get(lang).to_owned();
     }
     match level {
+        _ if level.own_brief().is_some() => say!(lang, "A teacher’s brief", "教师的委托"),
         Level::OPEN => say!(lang, "Open level", "开放关"),
         _ => say!(lang, "Level {}", "第 {} 关", level.number()),
     }
@@ -61,7 +62,8 @@ pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
     if let Some(client) = client(level) {
         return (client.wish.get(lang), client.story.get(lang));
     }
-    let [title_en, title_zh, en, zh] = LEVELS[usize::from(level.number()) - 1];
+    let of_own = ["Design a shop for this client.", "为这位客户设计一家网店。", "", ""];
+    let [title_en, title_zh, en, zh] = LEVELS.get(usize::from(level.number()) - 1).copied().unwrap_or(of_own);
     (lang.pick(title_en, title_zh), lang.pick(en, zh))
 }
 

@@ -26,6 +26,8 @@ pub enum Order {
     /// The link that hands a design in, with this seed.
     Submit(Level, Choices, u64),
     Search(Choices),
+    /// Whether a design is known that wins this brief.
+    Prove(Level),
 }
 
 /// A [`Fault`], with the parts of the drawing.
@@ -53,6 +55,7 @@ pub enum News {
     /// So many runs are done; `None` once a run that loses an order is being made smaller.
     Searching(Option<u32>),
     Searched(Option<Find>),
+    Proven(bool),
 }
 
 impl Order {
@@ -83,6 +86,7 @@ pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
             News::Tested(level, choices, incident, level.trial(choices, incident, SEED).cell())
         }
         Order::Submit(level, choices, seed) => News::Submitted(level, level.submission(choices, lesson, seed)),
+        Order::Prove(level) => News::Proven(level.has_known_winner()),
         Order::Search(choices) => News::Searched([false, true].into_iter().find_map(|bad| search(choices, bad, &tell))),
     });
     true

@@ -1,6 +1,7 @@
 //! Homework: every lesson's tasks, which are solved, and how to hand them in.
 
 pub(super) mod assignments;
+pub(super) mod briefs;
 mod import_export;
 pub(super) mod storage;
 pub(super) mod task_row;
@@ -8,6 +9,7 @@ pub(super) mod task_row;
 use super::fold::Fold;
 use super::lesson_prose::{Words, use_words};
 use crate::homework::Solved;
+use crate::homework::briefs::SetBrief;
 use crate::homework::course::Chosen;
 use crate::homework::file::{self, Homework};
 use crate::homework::syllabus::Syllabus;
@@ -103,7 +105,7 @@ pub fn Tasks(props: &Props) -> Html {
 fn runs(shown: &[Shown], course: Option<&Syllabus>, homework: &Homework) -> Vec<Run> {
     let runs = |id, tasks: &[&str]| kept_runs(id, solved_of(id, homework), |it| tasks.contains(&it));
     let set: Vec<&str> = assignments::of(course).iter().map(|it| it.id).collect();
-    let of_lessons = shown.iter().flat_map(|it| runs(it.entry.about.id, &it.tasks));
+    let of_lessons = shown.iter().flat_map(|it| runs(it.entry.about.id, &it.ids()));
     of_lessons.chain(runs(workshop::ID, &set)).collect()
 }
 
@@ -117,30 +119,50 @@ fn solved_of<'a>(id: &str, homework: &'a Homework) -> &'a [Solved] {
 struct Shown {
     entry: &'static Entry,
     tasks: Vec<&'static str>,
+    briefs: Vec<SetBrief>,
     /// The query of the course that it is taken in.
     course: Option<String>,
     /// Whether the page shows no other lesson.
     is_alone: bool,
 }
 
+impl Shown {
+    fn ids(&self) -> Vec<&str> {
+        self.tasks.iter().copied().chain(self.briefs.iter().map(|it| &*it.task)).collect()
+    }
+}
+
 /// The lessons of a course with the tasks that it has of each; without a course, all there are.
 fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
-    let Some(course) = course else {
-        let all = chunks::entries().map(|entry| Shown { entry, tasks: (entry.tasks)(), course: None, is_alone: false });
+    let Some(syllabus) = course else {
+        let all = chunks::entries().map(|entry| Shown {
+            entry,
+            tasks: (entry.tasks)(),
+            briefs: briefs::won(entry.about.id),
+            course: None,
+            is_alone: false,
+        });
         return all.collect();
     };
-    let (query, course) = (course.query(), &course.course);
+    let (query, course) = (syllabus.query(), &syllabus.course);
     let of = |chosen: &Chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
         let mut tasks = (entry.tasks)();
         tasks.retain(|task| chosen.has_task(task));
-        Some(Shown { entry, tasks, course: Some(query.clone()), is_alone: course.lessons.len() == 1 })
+        Some(Shown {
+            entry,
+            tasks,
+            briefs: syllabus.briefs_of(&chosen.lesson).to_vec(),
+            course: Some(query.clone()),
+            is_alone: course.lessons.len() == 1,
+        })
     };
     course.lessons.iter().filter_map(of).collect()
 }
 
 fn lesson(lang: Lang, shown: &Shown, homework: &Homework, words: &Words, on_hand_in: &Callback<Vec<Run>>) -> Html {
-    let Shown { entry, tasks, course, is_alone } = shown;
+    let Shown { entry, course, is_alone, .. } = shown;
+    let tasks = shown.ids();
     let id = entry.about.id;
     let solved = solved_of(id, homework);
     let count = tasks.iter().filter(|task| solved.iter().any(|one| one.id == **task)).count();
@@ -150,6 +172,7 @@ fn lesson(lang: Lang, shown: &Shown, homework: &Homework, words: &Words, on_hand
     let of = Of { lesson: id, prose: words.of(id), solved, course: course.as_deref(), on_hand_in, lang };
     let route = LessonRoute { course: course.clone(), ..LessonRoute::start(id) };
     let fold = Fold { about: entry.about, route, count, is_open: *is_alone || is_under_way };
-    let rows = tasks.iter().map(|task| task_row(&of, task));
+    let rows =
+        shown.tasks.iter().map(|task| task_row(&of, task)).chain(shown.briefs.iter().map(|it| briefs::row(&of, it)));
     fold.around(html! { <ol class="beside__list">{ for rows }</ol> }, lang)
 }

@@ -3,7 +3,7 @@
 use super::assignments;
 use crate::homework::file::Homework;
 use crate::homework::seat::unsigned;
-use crate::homework::{Solved, merge};
+use crate::homework::{Solved, briefs, merge};
 use crate::lessons::Entry;
 use crate::session::LinkError;
 use crate::ui::browser::chunks::{self, Chunk};
@@ -12,6 +12,7 @@ use crate::ui::browser::{enrolment, storage};
 use crate::ui::site::hand_in::{name, set_name};
 use crate::ui::site::map::LAST_COURSE;
 use crate::ui::site::progress::{keep, solved_before};
+use kit::session::Playable;
 
 /// The keys of the settings, which say nothing of a reader's work.
 const SETTINGS: [&str; 7] = ["coached", "inside", "keys", "lang", "open", "theme", "workshop.plain"];
@@ -64,7 +65,9 @@ pub async fn take(file: &Homework) -> Taken {
         }
         let entry = chunks::entry(lesson);
         let tasks = entry.map_or_else(Vec::new, |entry| (entry.tasks)());
-        let (known, other): (Vec<_>, Vec<_>) = theirs.iter().cloned().partition(|solved| tasks.contains(&&*solved.id));
+        let (known, other): (Vec<_>, Vec<_>) = theirs.iter().cloned().partition(|solved| {
+            tasks.contains(&&*solved.id) || lesson == briefs::LESSON && briefs::is_brief(&solved.id)
+        });
         taken.left_out += other.len();
         let mine = solved_before(lesson);
         // A task already stored with its run is left unchanged, so the imported run need not be replayed.
@@ -131,6 +134,7 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
             let tasks = run.tasks();
             let mut tasks = tasks.iter().filter(|task| task.id == solved.id);
             tasks.any(|task| task.solved.is_some())
+                || run.stated_task().is_some_and(|task| task.id == solved.id && task.solved.is_some())
         }
         Err(error) => matches!(error, LinkError::OtherVersion(_)) && enrolment::own().is_none(),
     }

@@ -4,7 +4,7 @@ use crate::homework::Solved;
 use crate::i18n::Lang;
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::model::route::LessonRoute;
+use crate::ui::model::route::{LessonRoute, as_scorecard, is_level};
 use crate::ui::site::hand_in::{Run, kept_runs};
 use crate::ui::site::progress::light;
 use yew::prelude::*;
@@ -60,12 +60,13 @@ pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
     }
     let route =
         LessonRoute { run: solved.link.clone(), course: of.course.map(str::to_owned), ..LessonRoute::start(of.lesson) };
+    let href = if is_level(&solved.id) { as_scorecard(&route.hash()) } else { route.hash() };
     let press = of.on_hand_in.reform(move |_: MouseEvent| runs.clone());
     html! {
         <div class="beside__row">
             <button type="button" class="btn" data-role="hand-in" onclick={press}
                 aria-label={format!("{} {title}", more.hand_in_open)}>{ more.hand_in_open }</button>
-            <a class="btn" href={route.hash()} aria-label={format!("{}: {title}", lab.open_run)}>
+            <a class="btn" {href} aria-label={format!("{}: {title}", lab.open_run)}>
                 { lab.open_run }
             </a>
         </div>

@@ -376,3 +376,15 @@ impl Gauge {
         Self { name, value, unit, noticeable }
     }
 }
+
+/// A task that no lesson lists, because a teacher made it up. An act of the run states it, and its id has all its terms.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StatedTask {
+    pub id: String,
+    /// The step that solves it.
+    pub solved: Option<u32>,
+}
+
+/// Reads a [`StatedTask`] from an act that is done in this step, and judges it.
+pub(crate) type ReadStatedTask = fn(&Input, u32) -> Option<StatedTask>;

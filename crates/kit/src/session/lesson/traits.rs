@@ -2,8 +2,8 @@
 //! without a value; each trait is implemented in one file of its folder.
 
 use super::declarations::{
-    About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Outlook, Place, Prediction, Refutation,
-    Role, Story, StoryStep, Task, TaskCondition, Track, Without,
+    About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Outlook, Place, Prediction,
+    ReadStatedTask, Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
 };
 use super::experiment::Experiment;
 use super::logs::Logs;
@@ -383,6 +383,10 @@ pub trait Teaching: Lesson {
     /// Whether [`Teaching::conditions`] is asked, which takes a pass over the trace.
     #[doc(hidden)]
     const HAS_CONDITIONS: bool = true;
+
+    /// For a lesson in which teachers can make up tasks. Only the first that a run states counts.
+    #[doc(hidden)]
+    const STATED_TASK: Option<ReadStatedTask> = None;
 
     /// The tasks that can be solved only as long as no property is violated.
     const SAFE_TASKS: &'static [&'static str] = &[];

@@ -3,7 +3,7 @@
 use crate::board::{Card, Lanes};
 use crate::scene::{Chart, Stretch, decimal};
 use crate::session::api::session::Session;
-use crate::session::lesson::declarations::TaskCondition;
+use crate::session::lesson::declarations::{StatedTask, TaskCondition};
 use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
 use engine::checks::Kind;
@@ -25,6 +25,8 @@ pub trait Playable {
     fn take_back(&mut self, step: u32, at: Micros);
     /// The conditions of a task as they stand; none unless the run has the task's settings.
     fn conditions(&self, task: &str, lang: Lang) -> Vec<TaskCondition>;
+    /// The task that the run has stated so far. It is judged anew at each call.
+    fn stated_task(&self) -> Option<StatedTask>;
     /// The time that the lesson's system takes to recover from a fault.
     fn pace(&self) -> Micros;
     /// How the link from one node to another treats messages now.
@@ -42,6 +44,11 @@ impl Playable for dyn Session + '_ {
 
     fn chart_in(&self, stretch: Stretch, lang: Lang) -> Option<Chart> {
         AnyRun::of(self)?.chart_in(Some(stretch), lang)
+    }
+
+    fn stated_task(&self) -> Option<StatedTask> {
+        let read = AnyRun::of(self)?.stated_task_reader()?;
+        self.script().before(self.status().step).0.iter().find_map(|act| read(&act.input, act.step + 1))
     }
 
     fn pace(&self) -> Micros {

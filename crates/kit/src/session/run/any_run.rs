@@ -7,7 +7,7 @@ use super::span_cache::SpanCache;
 use crate::scene::Zone;
 use crate::session::api::limits::{LinkError, STEPS_MAX, WORK_STRIDE};
 use crate::session::api::views::{Answer, TaskView, TimelineMark};
-use crate::session::lesson::declarations::{About, Backdrop, MarkKind, Place, Role, Without};
+use crate::session::lesson::declarations::{About, Backdrop, MarkKind, Place, ReadStatedTask, Role, Without};
 use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::samples::Samples;
 use crate::session::script::{Entry, INPUTS_MAX, Script};
@@ -60,6 +60,7 @@ pub(super) struct Facts {
     #[cfg(not(target_arch = "wasm32"))]
     pub more_requests: &'static [&'static str],
     pub places: Vec<Place>,
+    pub stated_task: Option<ReadStatedTask>,
     pub zones: fn(&Params, Lang) -> Vec<Zone>,
     pub without: &'static [Without],
     /// The tasks, none of them solved.
@@ -169,6 +170,10 @@ impl AnyRun {
 
     pub(crate) fn pace(&self) -> Micros {
         self.facts.pace
+    }
+
+    pub(crate) fn stated_task_reader(&self) -> Option<ReadStatedTask> {
+        self.facts.stated_task
     }
 
     pub(crate) fn has_rows(&self) -> bool {

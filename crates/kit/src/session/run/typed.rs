@@ -92,6 +92,7 @@ impl<L: Taught> Run<L> {
             #[cfg(not(target_arch = "wasm32"))]
             more_requests: L::more_requests(&params),
             places: L::places(&params),
+            stated_task: L::STATED_TASK,
             zones: L::zones,
             without: L::WITHOUT,
             tasks,

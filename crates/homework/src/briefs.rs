@@ -1,0 +1,85 @@
+//! The briefs that a course sets in *Design a system*. Each is a task whose id has all its terms.
+//!
+//! In a course's address they are `b=TASK:TITLE:STORY;…`, with the teacher's words percent-encoded.
+
+use crate::query::{decoded, encoded};
+use crate::syntax::is_name;
+
+/// The lesson that they belong to.
+pub const LESSON: &str = "design";
+pub const TITLE_CHARS_MAX: usize = 60;
+pub const STORY_CHARS_MAX: usize = 300;
+
+pub fn is_brief(task: &str) -> bool {
+    task.starts_with("brief-") && is_name(task)
+}
+
+/// What a teacher says with a brief. Either may be empty.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Wording {
+    pub title: String,
+    pub story: String,
+}
+
+impl Wording {
+    /// `None` if either is damaged or too long.
+    pub fn decoded(title: &str, story: &str) -> Option<Self> {
+        let read = |text, chars_max| decoded(text).filter(|text| text.chars().count() <= chars_max);
+        Some(Self { title: read(title, TITLE_CHARS_MAX)?, story: read(story, STORY_CHARS_MAX)? })
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SetBrief {
+    pub task: String,
+    pub wording: Wording,
+}
+
+/// The words are encoded twice, so that their colons stay apart from those of the list even if an app has encoded these.
+pub(crate) fn write(briefs: &[SetBrief]) -> String {
+    let word = |text: &str| encoded(&text.replace('%', "%25").replace(':', "%3A").replace(';', "%3B"));
+    let one = |it: &SetBrief| format!("{}:{}:{}", it.task, word(&it.wording.title), word(&it.wording.story));
+    Vec::from_iter(briefs.iter().map(one)).join(";")
+}
+
+pub(crate) fn read(list: &str) -> Option<Vec<SetBrief>> {
+    let mut all: Vec<SetBrief> = Vec::new();
+    for one in decoded(list)?.split(';') {
+        let mut parts = one.splitn(3, ':');
+        let task = parts.next().filter(|task| is_brief(task) && all.iter().all(|it| it.task != *task))?;
+        let wording = Wording::decoded(parts.next().unwrap_or_default(), parts.next().unwrap_or_default())?;
+        all.push(SetBrief { task: task.to_owned(), wording });
+    }
+    Some(all)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::syllabus::Syllabus;
+
+    fn brief(task: &str, story: &str) -> SetBrief {
+        SetBrief { task: task.to_owned(), wording: Wording { title: "面包店".to_owned(), story: story.to_owned() } }
+    }
+
+    #[test]
+    fn a_course_keeps_the_teachers_words_also_if_an_app_encodes_its_marks() {
+        let course = Syllabus::default().with_brief(brief("brief-bank", "a: 5%; <b>&course=#")).unwrap();
+        let course = course.with_brief(brief("brief-news", "")).unwrap();
+        for query in [course.query(), course.query().replace(':', "%3A").replace(';', "%3B")] {
+            assert_eq!(Syllabus::of_link(&query).as_ref(), Ok(&course), "{query}");
+        }
+        assert_eq!(course.rules(|_| None, &[]).tasks, ["design/brief-bank", "design/brief-news"]);
+    }
+
+    #[test]
+    fn a_damaged_list_is_refused_and_so_is_a_brief_that_makes_the_link_too_long() {
+        for list in ["level-1", "brief-a;brief-a", "brief-a:%4", &format!("brief-a:{}", "x".repeat(61))] {
+            assert!(Syllabus::read(&format!("b={list}&l=design&v=1")).is_err(), "{list}");
+        }
+        let add = |course: Syllabus, task: &&str| course.with_brief(brief(task, &"长".repeat(STORY_CHARS_MAX)));
+        let fits =
+            |count| ["brief-a", "brief-b", "brief-c"][..count].iter().try_fold(Syllabus::default(), add).is_some();
+        assert_eq!([2, 3].map(fits), [true, false]);
+    }
+}

@@ -1,0 +1,84 @@
+//! The briefs that a course sets: the game's own, and the teacher's by their links.
+
+use crate::homework::briefs::{SetBrief, Wording};
+use crate::homework::syllabus::Syllabus;
+use crate::i18n::{Lang, Text};
+use crate::lessons::design::scorecard::Level;
+use crate::ui::model::design::asked::{Asked, wording};
+use crate::ui::pages::homework::briefs::title;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+fn of_link(link: &str) -> Result<SetBrief, Text> {
+    let query = link.trim().rsplit('#').next().and_then(|hash| hash.split_once('?')).map_or("", |(_, query)| query);
+    let task = Asked::read(query)?.level.filter(|level| level.brief().is_some()).and_then(Level::task);
+    Ok(SetBrief {
+        task: task.ok_or(Text::new("This is not the link of a brief.", "这不是委托的链接。"))?,
+        wording: wording(query)?,
+    })
+}
+
+fn added(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
+    syllabus.clone().with_brief(brief).ok_or(Text::new(
+        "The course’s link would be too long. Shorten the briefs’ words, or make a second course.",
+        "课程安排的链接会过长。请缩短委托的文字，或另建一个课程安排。",
+    ))
+}
+
+/// Makes the change, or says at the field why not. Returns whether it was made.
+fn apply(input: &HtmlInputElement, changed: Result<Syllabus, Text>, set: &Callback<Syllabus>, lang: Lang) -> bool {
+    input.set_custom_validity(changed.as_ref().err().map_or("", |why| why.get(lang)));
+    input.report_validity();
+    changed.map(|changed| set.emit(changed)).is_ok()
+}
+
+fn choice(brief: SetBrief, syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
+    let mut without = syllabus.clone();
+    without.briefs.retain(|it| it.task != brief.task);
+    let is_set = without != *syllabus;
+    let changed = if is_set { Ok(without) } else { added(syllabus, brief.clone()) };
+    let set = set.clone();
+    let toggle = move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if !apply(&input, changed.clone(), &set, lang) {
+            input.set_checked(false);
+        }
+    };
+    html! {
+        <div key={&*brief.task} class="beside__choice">
+            <label class="check">
+                <input type="checkbox" checked={is_set} onchange={toggle} data-brief={brief.task.clone()} /><span>{ title(&brief, lang) }</span>
+            </label>
+        </div>
+    }
+}
+
+pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
+    let stock = Vec::from_iter(Level::briefs().filter_map(Level::task));
+    let own = syllabus.briefs.iter().filter(|it| !stock.contains(&it.task)).cloned();
+    let all = stock.iter().map(|task| SetBrief { task: task.clone(), wording: Wording::default() }).chain(own);
+    let pasted = {
+        let syllabus = syllabus.clone();
+        let set = set.clone();
+        move |event: InputEvent| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let link = input.value();
+            let changed =
+                if link.is_empty() { Ok(syllabus.clone()) } else { of_link(&link).and_then(|it| added(&syllabus, it)) };
+            if apply(&input, changed, &set, lang) {
+                input.set_value("");
+            }
+        }
+    };
+    html! {
+        <fieldset data-role="briefs">
+            <legend>{ lang.pick("Briefs, each worth one task", "委托，每份算一个任务") }</legend>
+            <>{ for all.map(|brief| choice(brief, syllabus, set, lang)) }</>
+            <label class="field">
+                <span>{ lang.pick("To add a brief of your own, paste its link", "要加入自己的委托，请粘贴它的链接") }</span>
+                <input autocomplete="off" spellcheck="false" oninput={pasted} data-role="brief-link" />
+            </label>
+            <p><a class="btn" href="#/design?write=1" target="_blank" rel="noopener">{ lang.pick("Write a brief in a new tab", "在新标签页中编写委托") }</a></p>
+        </fieldset>
+    }
+}

@@ -1,0 +1,58 @@
+//! The briefs of *Design a system* among a reader's tasks.
+
+use super::task_row::{Of, handing_in};
+use crate::homework::briefs::{LESSON, SetBrief, Wording, is_brief};
+use crate::i18n::{Lang, say};
+use crate::lessons::design::scorecard::Level;
+use crate::strings::{LabStrings, Strings};
+use crate::ui::model::route::LessonRoute;
+use crate::ui::pages::designer::clients::client;
+use crate::ui::site::progress::{light, solved_before};
+use yew::prelude::*;
+
+/// Those that were won in this browser, for a page without a course.
+pub fn won(lesson: &str) -> Vec<SetBrief> {
+    let won = solved_before(lesson).into_iter().filter(|it| lesson == LESSON && is_brief(&it.id));
+    won.map(|it| SetBrief { task: it.id, wording: Wording::default() }).collect()
+}
+
+pub fn title(brief: &SetBrief, lang: Lang) -> String {
+    let level = Level::of_task(&brief.task).ok();
+    let name = match level.and_then(client) {
+        _ if !brief.wording.title.is_empty() => brief.wording.title.clone(),
+        Some(client) => client.name.get(lang).to_owned(),
+        None => level
+            .and_then(Level::budget)
+            .map_or(brief.task.clone(), |coins| say!(lang, "{coins} coins", "{coins} 枚金币")),
+    };
+    say!(lang, "Brief: {name}", "委托：{name}")
+}
+
+pub fn row(of: &Of<'_>, brief: &SetBrief) -> Html {
+    let lang = of.lang;
+    let solved = of.solved.iter().find(|solved| solved.id == brief.task);
+    let title = AttrValue::from(title(brief, lang));
+    let route = LessonRoute {
+        task: Some(brief.task.clone()),
+        course: of.course.map(str::to_owned),
+        ..LessonRoute::start(LESSON)
+    };
+    let asks = match Level::of_task(&brief.task) {
+        Ok(level) => html! {
+            <details>
+                <summary>{ LabStrings::of(lang).task_asks }</summary>
+                <p>{ &brief.wording.story }{ " " }{ level.brief().map(|it| it.targets.words(lang)) }</p>
+            </details>
+        },
+        Err(why) => {
+            html! { <p class="notice notice--bad">{ say!(lang, "In the course’s address, {}.", "课程安排的地址有误：{}。", why.get(lang)) }</p> }
+        }
+    };
+    html! {
+        <li key={&*brief.task} class={classes!("task", solved.map(|_| "task--solved"))} data-id={brief.task.clone()}>
+            <h3><a href={route.hash()}>{ &title }</a>{ light(Strings::of(lang), solved.is_some()) }</h3>
+            { asks }
+            { solved.map(|solved| handing_in(of, solved, &title)) }
+        </li>
+    }
+}
