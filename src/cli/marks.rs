@@ -10,6 +10,7 @@ use crate::homework::marks::Marks;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::Lang;
 use crate::lessons;
+use crate::lessons::design::scorecard::Level;
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -30,6 +31,9 @@ pub(super) fn syllabus(args: &GradeArgs) -> Result<Syllabus, Failure> {
             ),
         })
     })?;
+    if let Some(why) = syllabus.briefs.iter().find_map(|brief| Level::of_task(&brief.task).err()) {
+        return Err(Failure::Input(say!("in the course's link, {}", "课程安排的链接有误：{}", why.get(lang()))));
+    }
     match syllabus.lacking(lessons::find, lessons::story_names).join(", ") {
         lacking if lacking.is_empty() => Ok(syllabus),
         lacking => Err(Failure::Input(say!(

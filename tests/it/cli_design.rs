@@ -154,10 +154,13 @@ fn a_brief_earns_its_point_only_on_the_terms_that_the_course_sets() {
     let rows =
         [("Ada", &right), ("Bo", &right), ("Cy", &link(SET, "")), ("Di", &link(SET, "backup=log")), ("Ed", &richer)];
     let class = folder.path().join("class.csv");
-    std::fs::write(&class, rows.map(|(name, link)| format!("{name},design/{SET},{link}\n")).concat()).unwrap();
+    std::fs::write(&class, rows.map(|(name, link)| format!("{name},Design/{SET},{link}\n")).concat()).unwrap();
     let marks = |course: &str| read(&netsplit(&format!("grade {} --marks --json --course {course}", class.display())));
     let totals =
         |marks: Value| Vec::from_iter(marks["students"].as_array().unwrap().iter().map(|it| it["total"].clone()));
     assert_eq!(totals(marks(&format!("b={SET}&l=design:-&v=1"))), [1, 1, 0, 0, 0]);
     assert_eq!(marks("l=design&v=1")["tasks"].as_array().unwrap().len(), 12, "the whole lesson has no brief");
+    let refused = netsplit(&format!("grade {} --marks --course b=brief-bnak&l=design&v=1", class.display()));
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("no brief `bnak`"));
 }

@@ -73,10 +73,11 @@ const UPWARD: [(&str, &str); 2] = [
 ];
 
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.
-const IN_HOMEWORK: [&str; 15] = [
+const IN_HOMEWORK: [&str; 16] = [
     "syntax",
     "progress",
     "query",
+    "briefs",
     "seat",
     "scorm",
     "file",

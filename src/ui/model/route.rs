@@ -145,12 +145,6 @@ pub(in crate::ui) fn is_level(task: &str) -> bool {
     task.starts_with("level-") || task.starts_with("brief-")
 }
 
-/// The address of a run that hands in a design, as that of the design's scorecard.
-#[cfg(target_arch = "wasm32")]
-pub(in crate::ui) fn as_scorecard(address: &str) -> String {
-    address.replacen("#/lesson/design?", "#/design?", 1)
-}
-
 /// A value that is a name. It may be the last of an address, and so have text stuck to it.
 fn name<'a>(query: &'a str, key: &str) -> Option<&'a str> {
     value(query, key).map(unstuck)

@@ -31,7 +31,9 @@ impl Tasks<'_> {
             task.id.eq_ignore_ascii_case(id.trim())
                 && (lesson.is_empty() || task.lesson.eq_ignore_ascii_case(lesson.trim()))
         };
-        if self.0.iter().any(|task| is_it(&task)) || lesson == briefs::LESSON && briefs::is_brief(id) {
+        let is_brief =
+            lesson.trim().eq_ignore_ascii_case(briefs::LESSON) && briefs::is_brief(&id.trim().to_ascii_lowercase());
+        if is_brief || self.0.iter().any(|task| is_it(&task)) {
             return Some(words.replace(' ', "").to_ascii_lowercase());
         }
         let is_title = |title: &String| title.eq_ignore_ascii_case(words);

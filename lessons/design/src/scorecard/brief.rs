@@ -125,9 +125,11 @@ impl Brief {
         self.terms().map(word).join("-")
     }
 
-    pub(super) fn of_code(code: &str) -> Option<Self> {
+    /// `None` if it is no such name at all.
+    pub(super) fn of_code(code: &str) -> Option<Result<Self, Text>> {
         let terms = Vec::from_iter(code.split('-').take(TERMS.len()).map(|word| word.parse().unwrap_or(ANY)));
-        Self::of_terms(terms.try_into().ok()?).ok().filter(|brief| brief.code() == code)
+        let terms: [_; 7] = terms.try_into().ok()?;
+        (terms.map(word).join("-") == code).then(|| Self::of_terms(terms))
     }
 
     /// Whether an address gives one of its terms under this key.

@@ -64,7 +64,10 @@ impl Level {
 
     /// Reads the [`Level::name`] of a brief.
     pub fn parse_brief(word: &str) -> Result<Self, Text> {
-        Self::briefs().find(|it| it.name() == word).or_else(|| Brief::of_code(word).map(Self::own)).ok_or_else(|| {
+        if let Some(brief) = Brief::of_code(word) {
+            return brief.map(Self::own);
+        }
+        Self::briefs().find(|it| it.name() == word).ok_or_else(|| {
             let all = Vec::from_iter(Self::briefs().map(Self::name)).join(", ");
             text!("there is no brief `{word}`; the briefs are {all}", "没有 `{word}` 这份委托；委托有 {all}")
         })

@@ -44,7 +44,8 @@ pub fn with_wording(hash: &str, Wording { title, story }: &Wording) -> String {
     hash.replacen('?', &format!("?{pairs}"), 1)
 }
 
-fn handed_in(link: &str) -> Result<Address, Text> {
+/// The first design that a run hands in.
+pub fn handed_in(link: &str) -> Result<Address, Text> {
     let script = script_of(link).map_err(|_| Text::new("the run is damaged", "这次运行已损坏"))?;
     let first = script.0.iter().find_map(|act| Address::handed_in(&act.input));
     first.ok_or(Text::new("the run hands in no design", "这次运行没有提交设计"))

@@ -84,7 +84,9 @@ fn a_damaged_or_impossible_address_names_its_cause() {
         ("budget=13&incidents=loss&ms=-200", "`ms` cannot be `-200`"),
         ("budget=13&incidents=loss&budget=14", "two different values"),
         ("budget=13&incidents=loss&title=%E4", "title or the story is damaged"),
-        ("task=brief-13-1024-95-95-0-0-any", "no brief"),
+        ("task=brief-13-1024-95-95-0-0-any", "incident that is unknown"),
+        ("task=brief-5-32-95-95-0-0-any", "from 8 to 60"),
+        ("task=brief-13-32-95", "no brief"),
         ("run=2.abc", "run is damaged"),
         ("cell=flood", "no incident `flood`"),
     ];

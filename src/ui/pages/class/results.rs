@@ -61,10 +61,11 @@ pub fn Results(props: &Props) -> Html {
     rules.counts_shared = *counts_shared;
     let lists = [&book, &roster].map(|list| list.as_ref().and_then(|list| list.clone().ok()));
     let (filled, has_list) = (lists[0].clone(), lists.iter().any(Option::is_some));
-    let shown = use_memo((props.graded.clone(), rules, lists, lang), |(graded, rules, lists, lang)| {
+    let given = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), lang);
+    let shown = use_memo(given, |(graded, rules, lists, briefs, lang)| {
         let list = lists.iter().flatten().map(|list| list.1.clone()).reduce(|book, roster| book.with_roster(&roster));
         let marks = Marks::of(&graded.pile.students, &graded.checked, rules, list.as_ref(), *lang);
-        Shown { graded: graded.clone(), marks, lang: *lang }
+        Shown { graded: graded.clone(), marks, briefs: briefs.clone(), lang: *lang }
     });
     let marks = &shown.marks;
     let solved = marks.findings.iter().filter(|it| it.is_solved).count();
@@ -80,7 +81,7 @@ pub fn Results(props: &Props) -> Html {
             { programs(&props.graded, lang) }
             if is_clear {
                 { marks.copies(lang).map(|words| copies(words, &counts_sites, lang)) }
-                { bars(marks, lang) }
+                { bars(&shown, lang) }
                 <MarksTable shown={shown.clone()} />
                 <div class="beside__list" data-role="cautions">
                     { for marks.cautions(lang).into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
@@ -197,12 +198,12 @@ fn choosing(
 }
 
 /// For each task, how many of the students have its point.
-fn bars(marks: &Marks, lang: Lang) -> Html {
+fn bars(Shown { marks, briefs, .. }: &Shown, lang: Lang) -> Html {
     let all = marks.marks.len();
     let bar = |(column, task): (usize, &String)| {
         let best = marks.marks.iter().filter_map(|mark| mark.hand_ins[column]);
         let count = best.filter(|at| marks.findings[*at].counts).count();
-        let title = task_title(task, lang);
+        let title = task_title(task, briefs, lang);
         html! {
             <li data-task={task.clone()}>
                 <span>{ &title }</span>

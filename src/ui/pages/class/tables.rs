@@ -1,13 +1,14 @@
 //! The tables of marks and of hand-ins. Each draws one page of its rows.
 
 use super::results::Graded;
+use crate::homework::briefs::SetBrief;
 use crate::homework::check::Checked;
 use crate::homework::marks::{Mark, Marks};
 use crate::i18n::{Lang, say};
 use crate::session::lesson_of;
 use crate::strings::LabStrings;
 use crate::ui::browser::texts;
-use crate::ui::model::route::{DESIGN, as_scorecard, is_level};
+use crate::ui::pages::homework::briefs::{self, as_scorecard};
 use crate::ui::site::hand_in::run_address;
 use crate::ui::widgets::icons::{Sign, icon};
 use std::cmp::Reverse;
@@ -23,6 +24,7 @@ const CELLS_MAX: usize = 1_000;
 pub struct Shown {
     pub graded: Rc<Graded>,
     pub marks: Marks,
+    pub briefs: Vec<SetBrief>,
     pub lang: Lang,
 }
 
@@ -39,8 +41,11 @@ pub struct Props {
 }
 
 /// The title of `lesson/task`.
-pub fn task_title(task: &str, lang: Lang) -> AttrValue {
+pub fn task_title(task: &str, set: &[SetBrief], lang: Lang) -> AttrValue {
     let (lesson, id) = task.split_once('/').unwrap_or_default();
+    if let Some(brief) = set.iter().find(|it| it.task == id) {
+        return briefs::title(brief, lang).into();
+    }
     if let Some(listed) = workshop::LISTED.iter().find(|it| (lesson, id) == (workshop::ID, it.id)) {
         return listed.title.get(lang).into();
     }
@@ -88,7 +93,8 @@ pub fn MarksTable(props: &Props) -> Html {
         }
     };
     let tasks = marks.tasks.iter().enumerate();
-    let tasks = tasks.map(|(at, task)| head(By::Task(at), (at + 1).to_string().into(), Some(task_title(task, lang))));
+    let tasks = tasks
+        .map(|(at, task)| head(By::Task(at), (at + 1).to_string().into(), Some(task_title(task, &shown.briefs, lang))));
     html! {
         <>
             <div class="marks" tabindex="0" role="group" aria-label={lang.pick("Marks", "成绩")} data-role="marks">
@@ -128,11 +134,10 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
 
 /// A link to the run of a hand-in, if it has one. It opens beside the results.
 fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
-    let is_design = one.task.as_ref().and_then(|task| task.rsplit('/').next()).is_some_and(is_level);
+    let task = one.task.as_ref().and_then(|task| task.rsplit('/').next()).unwrap_or_default();
     let address = |link: &String| match one.is_program() {
         true => Some(run_address(workshop::ID, link)),
-        false if is_design => Some(as_scorecard(&run_address(DESIGN, link))),
-        false => Some(run_address(&lesson_of(link).ok()?, link)),
+        false => Some(as_scorecard(run_address(&lesson_of(link).ok()?, link), link, task)),
     };
     match one.link.as_ref().and_then(address) {
         Some(href) => {

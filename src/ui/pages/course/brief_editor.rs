@@ -12,17 +12,25 @@ use yew::prelude::*;
 fn of_link(link: &str) -> Result<SetBrief, Text> {
     let query = link.trim().rsplit('#').next().and_then(|hash| hash.split_once('?')).map_or("", |(_, query)| query);
     let task = Asked::read(query)?.level.filter(|level| level.brief().is_some()).and_then(Level::task);
-    Ok(SetBrief {
-        task: task.ok_or(Text::new("This is not the link of a brief.", "这不是委托的链接。"))?,
-        wording: wording(query)?,
-    })
+    let task = task.ok_or(Text::new("This is not the link of a brief.", "这不是委托的链接。"))?;
+    let wording = wording(query)?;
+    // Within a course, the words are in the course's part of the link.
+    let of_course = Syllabus::of_link(link).unwrap_or_default().briefs.into_iter().find(|it| it.task == task);
+    Ok(of_course.filter(|_| wording == Wording::default()).unwrap_or(SetBrief { task, wording }))
+}
+
+pub static TOO_LONG: Text = Text::new(
+    "The course’s link would be too long. Shorten the briefs’ words, or make a second course.",
+    "课程安排的链接会过长。请缩短委托的文字，或另建一个课程安排。",
+);
+
+/// Briefs can leave too little room for lessons or a title that are added after them.
+pub fn is_too_long(syllabus: &Syllabus) -> bool {
+    !syllabus.briefs.is_empty() && !syllabus.is_empty() && Syllabus::read(&syllabus.query()).is_err()
 }
 
 fn added(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
-    syllabus.clone().with_brief(brief).ok_or(Text::new(
-        "The course’s link would be too long. Shorten the briefs’ words, or make a second course.",
-        "课程安排的链接会过长。请缩短委托的文字，或另建一个课程安排。",
-    ))
+    syllabus.clone().with_brief(brief).ok_or_else(|| TOO_LONG.clone())
 }
 
 /// Makes the change, or says at the field why not. Returns whether it was made.

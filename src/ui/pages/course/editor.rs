@@ -1,12 +1,14 @@
 //! The page for teachers: the course editor, and grading. The choices are stored in the page's URL, so they persist
 //! and can be edited later.
 
+use super::brief_editor::{TOO_LONG, is_too_long};
 use super::lesson_editor::Choosing;
 use super::overview::{EDITOR, overview, show_editor};
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
+use crate::lessons::design::scorecard::Level;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks::{self, use_chunks};
 use crate::ui::browser::classroom_url;
@@ -127,6 +129,7 @@ fn known(mut syllabus: Syllabus) -> Syllabus {
         keep(lesson, names);
         !names.is_empty()
     });
+    syllabus.briefs.retain(|brief| Level::of_task(&brief.task).is_ok());
     keep(workshop::ID, &mut syllabus.assignments);
     syllabus
 }
@@ -134,7 +137,7 @@ fn known(mut syllabus: Syllabus) -> Syllabus {
 fn keep_in_address(syllabus: &Syllabus) {
     let address = format!("#/{}?{}", Page::Teach.name(), syllabus.query());
     let history = web_sys::window().and_then(|window| window.history().ok());
-    if let Some(history) = history {
+    if let Some(history) = history.filter(|_| !is_too_long(syllabus)) {
         // This fails only if called very often, in which case the page carries on with its current state.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
     }
@@ -277,6 +280,8 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
             <h3 id="teach-result">{ lab.teach_result }</h3>
             if syllabus.is_empty() {
                 <p class="quiet">{ lab.teach_none }</p>
+            } else if is_too_long(syllabus) {
+                <p class="notice notice--bad" role="alert">{ TOO_LONG.get(lang) }</p>
             } else {
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}
                     value={address.clone()} data-role="course-link" />

@@ -3,7 +3,7 @@
 use super::address::{query, replace_address};
 use super::judging::Judging;
 use super::kept;
-use super::progress::{drafts, keep_draft};
+use super::progress::{drafts, keep_draft, winner};
 use super::search::Search;
 use super::watch::Watched;
 use super::work::News;
@@ -236,7 +236,8 @@ impl Controller {
         let was_watched = self.watched.take().map(|watched| watched.incident);
         if Address::of(address.level, address.choices) != self.editor.design() {
             let own = [drafts.of(address.level), drafts.carried_into(address.level)];
-            self.editor = Editor::new(address, own.contains(&address.choices));
+            let is_own = own.contains(&address.choices) || winner(address.level) == Some(address.choices);
+            self.editor = Editor::new(address, is_own);
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
             self.focus = Some(".designer h1".to_owned());
         } else if was_watched.is_some() && is_medium("(max-width: 900px)") {

@@ -2,6 +2,7 @@
 
 use crate::lessons::design::scorecard::{Choices, Level};
 use crate::ui::browser::{enrolment, storage};
+use crate::ui::model::design::asked::handed_in;
 use crate::ui::model::design::drafts::Drafts;
 use crate::ui::model::route::DESIGN;
 use crate::ui::site::progress::solved_before;
@@ -12,6 +13,13 @@ fn drafts_key() -> String {
 
 pub fn is_won(level: Level) -> bool {
     level.task().is_some_and(|task| solved_before(DESIGN).iter().any(|it| it.id == task))
+}
+
+/// The design with which the reader won, if its run is kept.
+pub fn winner(level: Level) -> Option<Choices> {
+    let task = level.task()?;
+    let link = solved_before(DESIGN).into_iter().find(|it| it.id == task)?.link?;
+    handed_in(&link).ok().filter(|it| it.level == level).map(|it| it.choices)
 }
 
 /// The first that is not won yet, or else the first.

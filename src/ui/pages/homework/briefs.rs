@@ -5,7 +5,8 @@ use crate::homework::briefs::{LESSON, SetBrief, Wording, is_brief};
 use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::Level;
 use crate::strings::{LabStrings, Strings};
-use crate::ui::model::route::LessonRoute;
+use crate::ui::model::design::asked::handed_in;
+use crate::ui::model::route::{LessonRoute, is_level};
 use crate::ui::pages::designer::clients::client;
 use crate::ui::site::progress::{light, solved_before};
 use yew::prelude::*;
@@ -26,6 +27,12 @@ pub fn title(brief: &SetBrief, lang: Lang) -> String {
             .map_or(brief.task.clone(), |coins| say!(lang, "{coins} coins", "{coins} 枚金币")),
     };
     say!(lang, "Brief: {name}", "委托：{name}")
+}
+
+/// The address of a run, or that of its design's scorecard if the run hands one in for this task.
+pub fn as_scorecard(address: String, link: &str, task: &str) -> String {
+    let is_design = is_level(task) && handed_in(link).is_ok_and(|it| it.level.task().as_deref() == Some(task));
+    if is_design { address.replacen("#/lesson/design?", "#/design?", 1) } else { address }
 }
 
 pub fn row(of: &Of<'_>, brief: &SetBrief) -> Html {

@@ -1,10 +1,11 @@
 //! One task in a list: its description, whether it is solved, and the actions for the run that solved it.
 
+use super::briefs::as_scorecard;
 use crate::homework::Solved;
 use crate::i18n::Lang;
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::model::route::{LessonRoute, as_scorecard, is_level};
+use crate::ui::model::route::LessonRoute;
 use crate::ui::site::hand_in::{Run, kept_runs};
 use crate::ui::site::progress::light;
 use yew::prelude::*;
@@ -60,7 +61,7 @@ pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
     }
     let route =
         LessonRoute { run: solved.link.clone(), course: of.course.map(str::to_owned), ..LessonRoute::start(of.lesson) };
-    let href = if is_level(&solved.id) { as_scorecard(&route.hash()) } else { route.hash() };
+    let href = as_scorecard(route.hash(), solved.link.as_deref().unwrap_or_default(), &solved.id);
     let press = of.on_hand_in.reform(move |_: MouseEvent| runs.clone());
     html! {
         <div class="beside__row">
