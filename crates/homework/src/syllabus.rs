@@ -184,6 +184,7 @@ fn read_stories(list: &str) -> Option<Vec<(String, Vec<String>)>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::briefs::{STORY_CHARS_MAX, Wording};
     use crate::course::Part;
 
     const QUERY: &str = "s=locks:leases,redlock;retry:storm&own=0a1b&hide=1&l=retry;locks;raft&v=1";
@@ -249,5 +250,30 @@ mod tests {
             let read = Syllabus::read(&format!("s={list}&l=locks&v=1"));
             assert_eq!(read, Err(Trouble::Damaged), "{list}");
         }
+    }
+
+    fn brief(task: &str, story: &str) -> SetBrief {
+        SetBrief { task: task.to_owned(), wording: Wording { title: "面包店".to_owned(), story: story.to_owned() } }
+    }
+
+    #[test]
+    fn a_course_keeps_the_teachers_words_also_if_an_app_encodes_its_marks() {
+        let course = Syllabus::default().with_brief(brief("brief-bank", "a: 5%; <b>&course=#")).unwrap();
+        let course = course.with_brief(brief("brief-news", "")).unwrap();
+        for query in [course.query(), course.query().replace(':', "%3A").replace(';', "%3B")] {
+            assert_eq!(Syllabus::of_link(&query).as_ref(), Ok(&course), "{query}");
+        }
+        assert_eq!(course.rules(|_| None, &[]).tasks, ["design/brief-bank", "design/brief-news"]);
+    }
+
+    #[test]
+    fn a_damaged_list_of_briefs_is_refused_and_so_is_a_brief_that_makes_the_link_too_long() {
+        for list in ["level-1", "brief-a;brief-a", "brief-a:%4", &format!("brief-a:{}", "x".repeat(61))] {
+            assert!(Syllabus::read(&format!("b={list}&l=design&v=1")).is_err(), "{list}");
+        }
+        let add = |course: Syllabus, task: &&str| course.with_brief(brief(task, &"长".repeat(STORY_CHARS_MAX)));
+        let fits =
+            |count| ["brief-a", "brief-b", "brief-c"][..count].iter().try_fold(Syllabus::default(), add).is_some();
+        assert_eq!([2, 3].map(fits), [true, false]);
     }
 }

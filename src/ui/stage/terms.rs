@@ -59,6 +59,8 @@ pub enum Part {
     Dots,
     /// The arcs of their timers.
     Arcs,
+    /// The piles of their queues.
+    Piles,
 }
 
 impl Part {
@@ -70,6 +72,7 @@ impl Part {
             Self::Badges => "stage__svg--badges",
             Self::Dots => "stage__svg--dots",
             Self::Arcs => "stage__svg--arcs",
+            Self::Piles => "stage__svg--piles",
         }
     }
 }
@@ -142,6 +145,7 @@ fn part(on_stage: &str) -> Option<Part> {
         "badges" => Part::Badges,
         "dots" => Part::Dots,
         "arcs" => Part::Arcs,
+        "piles" => Part::Piles,
         _ => return None,
     })
 }

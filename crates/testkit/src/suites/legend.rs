@@ -98,7 +98,7 @@ pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
         entry.assert_has(Lack::StageTerms, !unseen.is_empty());
         for line in entry.rows("runs.txt") {
             let is_any_left = scenes_of(entry, &line, lang, |run, scene| {
-                unseen.retain(|row| !is_there(run, scene, row[1], row[2]));
+                unseen.retain(|row| !is_there(entry, run, scene, row[1], row[2]));
                 !unseen.is_empty()
             });
             if !is_any_left {
@@ -110,7 +110,7 @@ pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
 }
 
 /// Whether the stage shows what a word names.
-fn is_there(run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
+fn is_there(entry: &Tested, run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
     let servers = run.nodes().iter().filter(|(.., server)| *server).count();
     let mut nodes = scene.nodes.iter().map(|node| &node.glance);
     match on_stage {
@@ -122,6 +122,7 @@ fn is_there(run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bo
         "badges" => nodes.any(|glance| !glance.badge.is_empty()),
         "dots" => nodes.any(|glance| !glance.dots.is_empty()),
         "arcs" => nodes.any(|glance| glance.arc.is_some()),
+        "piles" => super::stage::draws_pile(entry, run),
         other => panic!("`{other}` is nothing on the stage"),
     }
 }

@@ -209,6 +209,10 @@ pub fn no_plates_meet_in_any_stored_run(entry: &Tested) {
     }
 }
 
+pub(super) fn draws_pile(entry: &Tested, run: &dyn Session) -> bool {
+    board(entry, run, None, Lang::En, SCREENS[1].1).figures.iter().any(|it| it.markup.contains("class=\"pile\""))
+}
+
 fn assert_plates_apart(entry: &Tested, run: &dyn Session, name: &str) {
     for (screen, size) in SCREENS {
         let figures = board(entry, run, None, Lang::En, size).figures;
