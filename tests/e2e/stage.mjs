@@ -100,7 +100,10 @@ export default {
     await page.locator('.split').waitFor({ state: 'attached' });
     await lesson.onNetwork('Heal all');
     await page.locator('.split').waitFor({ state: 'detached' });
+    // Closing the tray lets the clock run, and the message must not arrive before it is dropped.
+    await lesson.pause();
     const message = page.locator('.messages [data-pick]').first();
+    while ((await message.count()) === 0) await lesson.next();
     await lesson.menu(await message.getAttribute('data-pick'), 'Drop');
     await page.locator('.message__cross').first().waitFor();
     await lesson.menu(leader.id, 'Crash');

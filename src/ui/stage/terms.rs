@@ -55,12 +55,10 @@ pub enum Part {
     Settled,
     /// The words below their names.
     Badges,
-    /// The dots beside them.
+    /// The dots beside them, or the piles of their queues on a stage without dots.
     Dots,
     /// The arcs of their timers.
     Arcs,
-    /// The piles of their queues.
-    Piles,
 }
 
 impl Part {
@@ -72,7 +70,6 @@ impl Part {
             Self::Badges => "stage__svg--badges",
             Self::Dots => "stage__svg--dots",
             Self::Arcs => "stage__svg--arcs",
-            Self::Piles => "stage__svg--piles",
         }
     }
 }
@@ -143,9 +140,8 @@ fn part(on_stage: &str) -> Option<Part> {
         "cells" => Part::Cells,
         "settled" => Part::Settled,
         "badges" => Part::Badges,
-        "dots" => Part::Dots,
+        "dots" | "piles" => Part::Dots,
         "arcs" => Part::Arcs,
-        "piles" => Part::Piles,
         _ => return None,
     })
 }
