@@ -62,8 +62,8 @@ tables! {
 
     // A teacher makes a course
     teach_lecture: "Give a lecture", "讲一堂课";
-    teach_lecture_note: "Press P in any lesson for presenter mode, which a clicker drives. Each lesson's guide has its questions, solutions and a worksheet.",
-        "在任何一课中按 P 进入演示模式，可以用翻页笔操作。每课的教师指南都有提问、解答和练习单。";
+    teach_lecture_note: "A clicker drives a lesson's stories, questions and playgrounds. Each lesson's guide has its questions, solutions and a worksheet.",
+        "一课的讲解、提问和试验场都可以用翻页笔操作。每课的教师指南都有提问、解答和练习单。";
     teach_set: "Set homework", "布置作业";
     teach_set_note: "Choose lessons and tasks, and give your class one link, or a SCORM package for your learning platform. Nobody needs an account.",
         "选好课和任务，给全班一个链接，或者一个可导入教学平台的 SCORM 包。谁都不需要注册。";
@@ -92,6 +92,10 @@ tables! {
     teach_open: "Open the course", "打开课程安排";
 
     // A course
+    teach_present: "Present this lecture", "演示这堂课";
+    teach_present_lesson: "Lesson to present", "要演示的课";
+    teach_withheld: "Because the solutions are hidden, the course leaves out the stories that give away one of its tasks: {0}. To keep one, tick it under its lesson above.",
+        "因为隐藏了解答，会透露任务解法的讲解已从课程安排中去掉：{0}。如需保留，请在上面对应的课下勾选。";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";

@@ -113,7 +113,7 @@ tables! {
     share_digest_note: "If the digest is the same, the run is the same.", "摘要相同，运行就相同。";
     share_moment: "Moment", "时刻";
     share_say: "Add a sentence of your own (up to {0} characters)", "加上你自己的一句话（最多 {0} 个字符）";
-    share_say_note: "Anyone who opens the link reads it below the stage, marked as yours.", "打开链接的人会在舞台下方看到它，并注明出自你。";
+    share_say_note: "Anyone who opens the link reads it beside the run, marked as yours.", "打开链接的人会在运行画面旁看到它，并注明出自你。";
     copy: "Copy", "复制";
     copy_by_hand: "Your browser did not allow copying. The text is selected: press Ctrl+C.",
         "浏览器不允许网页复制。文字已选中，请按 Ctrl+C。";
@@ -143,7 +143,7 @@ tables! {
     help_keys: "Keys", "按键";
     help_shapes: "What you see", "图例";
     help_space: "continue the story, or stop", "继续讲解，或停止";
-    help_pages: "the story: forward and back, also with a clicker", "讲解：前进与返回，翻页笔也可以";
+    help_pages: "the story: forward and back, also with a clicker. While presenting, the arrows do the same, unless you hold Shift.", "讲解：前进与返回，翻页笔也可以。演示时，不按 Shift 的方向键作用相同。";
     help_left: "step back", "后退一步";
     help_right: "step", "前进一步";
     help_dot: "next event worth seeing", "下一个重要事件";

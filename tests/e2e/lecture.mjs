@@ -72,7 +72,9 @@ export default {
     const { page } = await visits.visit({ path: `#/teach?${course}` });
     const box = page.getByLabel(/gives away a task/);
     assert.equal(await box.isChecked(), false);
+    assert.match(await page.innerText('[data-role=withheld]'), /its tasks: “[^“]+”\. To keep/);
     await box.check();
+    await page.locator('[data-role=withheld]').waitFor({ state: 'detached' });
     await page.waitForURL((url) => url.hash.endsWith(`s=raft:raft,repair,figure-8,reads,pre-vote,members&${course}`));
     await page.getByRole('link', { name: 'Open the course' }).click();
     await page.locator('[href*="story=figure-8"]').waitFor();

@@ -243,7 +243,7 @@ export default {
     await lesson.skipTo(RESTS);
     await page.locator('.caused__told', { hasText: 'the traitor G2 reports' }).waitFor();
     await page.keyboard.press('PageDown');
-    await page.getByText('That was the last story of this lecture.').first().waitFor();
+    await page.getByText('End of the lecture').first().waitFor();
   },
 
   async 'it works in a frame'(visits) {

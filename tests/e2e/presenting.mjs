@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 
 const HALL = { width: 1280, height: 720, clock: true, calm: true, before: 'Element.prototype.requestFullscreen = async () => {};' };
+const SLIDE = '[data-role=slide]';
 const STANDS = '[data-role=run][data-playing=false]';
 
 async function click(lesson, key) {
@@ -44,13 +45,14 @@ export default {
     assert.deepEqual(await findings(page), []);
   },
 
-  async 'the longest summaries are shown whole, with a table and without'(visits) {
+  async 'the longest summaries are three points on a slide of their own'(visits) {
     for (const story of ['raft', 'members']) {
       const lesson = await presented(visits, `raft?story=${story}&card=last`);
       await clickUntil(lesson, 'PageDown', '.story__end');
-      const words = (selector) => lesson.page.locator(`${selector} .prose`).textContent();
-      assert.equal(await words('.hall__caption'), await words('.story__end'));
-      assert.ok(await isWhole(lesson.page, '.hall__caption'), story);
+      const points = await lesson.page.locator(`${SLIDE} li`).allTextContents();
+      assert.equal(points.length, 3);
+      assert.deepEqual(points.join(' ').split(/\s+/), (await lesson.page.textContent('.story__end .prose')).trim().split(/\s+/));
+      assert.ok((await isWhole(lesson.page, SLIDE)) && !(await lesson.page.isVisible('.stage')), story);
     }
   },
 
@@ -64,7 +66,7 @@ export default {
     await clickUntil(lesson, 'PageDown', counter('Story 2 of 3 · 1/6'));
     await clickUntil(lesson, 'PageUp', counter('Story 1 of 3 · playground'));
     await click(lesson, 'PageUp');
-    assert.equal(await page.innerText('.hall__caption > strong'), 'What you can defend now');
+    assert.equal(await page.innerText(`${SLIDE} h2`), 'What you can defend now');
     await clickUntil(lesson, 'PageUp', counter('Story 1 of 3 · 7/8'));
     await page.reload();
     await page.locator(`.presenter ${counter('Story 1 of 3 · 7/8')}`).waitFor();
@@ -79,6 +81,34 @@ export default {
     await page.locator('.hall__lectern').waitFor();
     await clickUntil(lesson, 'PageDown', '[data-role=counter]:has-text("Story 2 of 2")');
     assert.match(page.url(), /lesson\/retry\?story=jitter&lecture=course&course=/);
-    await clickUntil(lesson, 'PageDown', '.notice:has-text("the last story of this lecture")');
+    await clickUntil(lesson, 'PageDown', `${SLIDE}:has-text("End of the lecture")`);
+    assert.equal(await page.locator(`${SLIDE} li`).count(), 2);
+    await click(lesson, 'PageUp');
+    assert.equal(await page.getByText('End of the lecture').count(), 0);
+  },
+
+  async 'a lecture from the page for teachers opens with its question, and every press of an arrow has an effect at once'(visits) {
+    const lesson = await visits.visit({ ...HALL, path: '#/teach' });
+    const { page } = lesson;
+    await page.getByLabel('Lesson to present').selectOption('paxos');
+    await page.getByRole('link', { name: 'Present this lecture' }).click();
+    assert.match(await page.innerText(`${SLIDE} h2`), /\?$/);
+    assert.deepEqual(await findings(page), []);
+    await page.evaluate(() => globalThis.holdFrames());
+    const shown = async () => [await page.innerText('main'), await page.getAttribute('[data-role=run]', 'data-playing')];
+    for (let press = 0; !(await page.getByText('acceptors are left').isVisible()); press++) {
+      assert.ok(press < 50, 'the last press of the playground is not reached');
+      const before = await shown();
+      await page.keyboard.press('ArrowRight');
+      await lesson.rendered();
+      const after = await shown();
+      assert.notDeepEqual(after, before);
+      assert.ok(before[1] === 'false' || after[1] === 'false', 'a press ends the animation');
+    }
+    assert.equal(await page.locator('.playground [data-role=broken]').count(), 0, 'the optional act has the safeguard');
+    assert.equal(await page.locator('.playground .btn:visible').count(), 1);
+    const { step } = await lesson.status();
+    await click(lesson, 'Shift+ArrowLeft');
+    assert.equal((await lesson.status()).step, step - 1);
   },
 };

@@ -44,7 +44,7 @@ async function checkHall(visits, { id }) {
       const written = await letters(visit.page);
       assert.deepEqual(written.filter(({ px }) => px < height / 38), [], `a thirty-eighth of ${height} is ${height / 38}`);
       for (const { kind } of written) kinds.add(kind);
-      await visit.page.keyboard.press('ArrowRight');
+      await visit.page.keyboard.press('Shift+ArrowRight');
     }
     for (const kind of ['node__noun', 'message__words']) assert.ok(kinds.has(kind), `${kind} was seen`);
   }

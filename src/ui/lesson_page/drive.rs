@@ -49,7 +49,11 @@ impl LessonPage {
 
     pub(super) fn situation(&self) -> Situation {
         let (shown, story) = (self.modes.shown(), &self.story_state);
+        let is_pressed = shown.player.as_ref().is_some_and(|player| player.is_under_way());
         Situation {
+            slide: self.panes.slide,
+            is_animated: self.is_playing() && (story.drive.is_some() || self.playback.until.is_some() || is_pressed),
+            has_note: self.said().is_some(),
             mode: shown.mode,
             question: match &self.data.prediction {
                 None => Question::None,
@@ -147,8 +151,8 @@ impl LessonPage {
     }
 
     /// Advances the story to its next step.
-    pub(super) fn continue_story(&mut self) {
-        self.carry_out(self.situation().in_story());
+    pub(super) fn continue_story(&mut self, ctx: &Context<Self>) {
+        self.carry_out(ctx, self.situation().in_story());
     }
 
     pub(super) fn drive_on(&mut self) {
@@ -188,10 +192,10 @@ impl LessonPage {
     }
 
     /// Repairs the faults that block the story, then continues it.
-    pub(super) fn repair(&mut self) {
+    pub(super) fn repair(&mut self, ctx: &Context<Self>) {
         let repairs = self.story_state.stuck.take().unwrap_or_default();
         self.inject(&repairs);
-        self.continue_story();
+        self.continue_story(ctx);
     }
 
     /// Plays to the next interesting event. If called again on the way, jumps straight to it.
@@ -227,14 +231,14 @@ impl LessonPage {
     }
 
     /// Goes on after a question: with the story, if that is where the reader is.
-    pub(super) fn pass_question(&mut self) {
+    pub(super) fn pass_question(&mut self, ctx: &Context<Self>) {
         if let Some(run) = &self.run {
             run.borrow_mut().pass_question();
         }
         // The focused element disappears with the question.
         self.attention.come = Some(ONWARD);
         if !self.situation().is_played_by_hand() {
-            self.continue_story();
+            self.continue_story(ctx);
         } else {
             self.refresh();
             self.play();
@@ -252,7 +256,7 @@ impl LessonPage {
     pub(super) fn story_back(&mut self) {
         match self.step_before() {
             Some(step) => self.go_to_card(step),
-            None => _ = self.previous_story(),
+            None => _ = self.before_story(),
         }
     }
 

@@ -51,6 +51,8 @@ pub struct FreePlay {
     pub due_at: Option<Micros>,
     /// Whether its further suggestions are unfolded, until one is pressed.
     pub has_suggestions_out: bool,
+    /// Whether the clicker has shown both of its sides, and come back to the one with the safeguard.
+    pub has_compared: bool,
     pub marks: Rc<Marks>,
     pub flags: Rc<Vec<Flag>>,
     /// A question that came up, and a copy of the run at its moment, which gives the answer.
@@ -77,6 +79,7 @@ impl FreePlay {
 
 impl LessonPage {
     pub(super) fn play_act(&mut self, ctx: &Context<Self>, act: PlayAct) {
+        self.panes.slide = None;
         self.forget_news();
         fetch(ctx, Chunk::Links);
         match act {
@@ -368,7 +371,8 @@ impl LessonPage {
         let (lang, is_free) = (self.lang(), self.is_free());
         let (report, strings) = (self.free.report.as_deref(), PlayStrings::of(lang));
         let has_column = self.modes.tab() == if is_free { PLAY_TAB } else { STORY_TAB };
-        let is_read = has_column && !self.panes.inside || self.panes.presenter;
+        // A sharer's note takes the place of the sentences.
+        let is_read = (has_column && !self.panes.inside || self.panes.presenter) && self.said().is_none();
         let told = report.iter().filter(|_| is_read).flat_map(|report| &report.consequences);
         let awaited = |fault| match fault {
             MessageFault::Delay(_) => strings.delay_next,

@@ -6,14 +6,14 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::lecture::{LECTURE, Lecture};
+use crate::ui::model::onward::Slide;
 use crate::ui::model::route::{CARD, asked};
 use crate::ui::model::walk::LAST_CARD;
-use crate::ui::widgets::notices::Tone;
 use yew::prelude::*;
 
 impl LessonPage {
     /// The lecture that is presented, and the place in it of the story that is shown.
-    fn lecture(&self) -> Option<(Lecture, usize)> {
+    pub(super) fn lecture(&self) -> Option<(Lecture, usize)> {
         let (story, hash) = (self.modes.story().filter(|_| self.panes.presenter)?, site_url::asked());
         let lecture =
             Lecture::named(asked(&hash, LECTURE).unwrap_or("1"), story.lesson, enrolment::course().as_deref());
@@ -29,6 +29,9 @@ impl LessonPage {
             return;
         }
         self.present(true);
+        if asked(&hash, CARD).is_none() && self.begins_lesson() {
+            self.panes.slide = Some(Slide::Opening);
+        }
         if asked(&hash, CARD) == Some(LAST_CARD) {
             self.modes.turn_to(self.run.as_ref().map(|run| run.borrow().story().len()));
             if self.modes.has_playground() {
@@ -47,13 +50,31 @@ impl LessonPage {
         }
     }
 
-    /// Goes on to the next story, or says that there is none. `None` outside a lecture.
+    /// Goes on to the next story, or to the last slide. `None` outside a lecture.
     pub(super) fn next_story(&mut self) -> Option<()> {
         let (lecture, place) = self.lecture()?;
         match lecture.address(place + 1, false) {
             Some(address) => go_to(&address),
-            None => self.notify(Tone::Info, PlayStrings::of(self.lang()).lecture_over.to_owned()),
+            None => {
+                self.pause();
+                (self.panes.slide, self.panes.story, self.panes.inside) = (Some(Slide::Closing), false, false);
+            }
         }
+        Some(())
+    }
+
+    /// Whether the story is the first that the lecture has of its lesson.
+    fn begins_lesson(&self) -> bool {
+        self.lecture().is_some_and(|(it, place)| place == 0 || it.stories[place - 1].lesson != it.stories[place].lesson)
+    }
+
+    /// Goes back from the first card.
+    pub(super) fn before_story(&mut self) -> Option<()> {
+        if !self.begins_lesson() || self.panes.story {
+            return self.previous_story();
+        }
+        self.pause();
+        self.panes.slide = Some(Slide::Opening);
         Some(())
     }
 
@@ -68,6 +89,7 @@ impl LessonPage {
         let ((lecture, place), strings) = (self.lecture()?, PlayStrings::of(self.lang()));
         let cards = &self.data.story;
         let within = match cards.iter().rposition(|card| card.reached.is_some()) {
+            _ if self.panes.slide.is_some() => None,
             _ if self.modes.shown().player.is_some() => Some(strings.lecture_playground.to_owned()),
             _ if self.modes.shown().mode != Mode::Story => None,
             card => card.map(|card| format!("{}/{}", card + 1, cards.len())),

@@ -23,15 +23,17 @@ impl LessonPage {
     /// Whether the table is shown; `None` if the run has none.
     fn are_logs_open(&self) -> Option<bool> {
         let (_, is_usual) = LogReader::about(&**self.run.as_ref()?.borrow())?;
-        // On a phone and for an audience, a playground's words need that room.
-        let has_room = || self.free.playground.is_none() || !(self.panes.presenter || is_medium("(max-width: 900px)"));
+        // On a phone, a playground's words need that room.
+        let has_room = || self.free.playground.is_none() || !is_medium("(max-width: 900px)");
         Some(self.panes.logs.unwrap_or_else(|| is_usual && has_room()))
     }
 
-    /// Whether the table is the main picture: in a story that is about logs.
+    /// Whether the table is the main picture: in a story that is about logs, and in its playground on a projector.
     pub(super) fn has_main_logs(&self) -> bool {
         let about = self.run.as_ref().and_then(|run| LogReader::about(&**run.borrow()));
-        self.modes.shown().mode == Mode::Story
+        let is_projected =
+            self.panes.presenter && self.modes.shown().player.is_some() && !is_medium("(max-width: 900px)");
+        (self.modes.shown().mode == Mode::Story || is_projected)
             && about.is_some_and(|(_, is_usual)| is_usual)
             && self.panes.logs != Some(false)
     }

@@ -1,7 +1,6 @@
 //! The lesson page: owns the run, passes plain data to the panels and handles their requests.
 
 pub(super) mod actions_chunk;
-mod blank;
 mod bookmark;
 mod contrast;
 mod controls;
@@ -29,8 +28,10 @@ mod playground_panel;
 pub(super) mod prepared;
 mod presenter;
 pub(super) mod quiz;
+mod remote;
 pub(super) mod replay_loader;
 mod sharing;
+mod slides;
 mod state;
 mod task;
 mod update;

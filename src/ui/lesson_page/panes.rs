@@ -78,13 +78,14 @@ impl LessonPage {
     }
 
     pub(super) fn present(&mut self, on: bool) {
-        self.panes.presenter = on;
+        (self.panes.presenter, self.panes.slide) = (on, None);
         // The button that was pressed is gone: space is for the run.
         leave_focus();
         self.panes.story = false;
         self.panes.inside = !on && inspector_is_kept_open();
         wear_presenter(on);
         resume::set_presented(self.source.entry.as_deref(), on);
+        self.refresh_stage();
     }
 
     /// Opens or closes the inspector. The choice is not saved in presenter mode.

@@ -9,7 +9,7 @@ use crate::ui::model::standstill::Motion;
 
 use crate::ui::browser::deferred::is_beginning;
 
-use crate::ui::browser::animation::{Frames, Pace, advance, reduced_motion};
+use crate::ui::browser::animation::{FRAME_MS_MAX, Frames, Pace, advance, reduced_motion};
 use yew::prelude::*;
 
 /// While a run plays, panels are brought up to date this often, in milliseconds; the stage always.
@@ -21,6 +21,9 @@ const STAGE_EVERY_MS: f64 = 30.0;
 
 /// An autoplaying lesson restarts after this many consecutive panel refreshes with no message in flight.
 const SILENT_MAX: u32 = 25;
+
+/// Two minutes' worth of frames, which is more than any card or press takes.
+const ANIMATION_FRAMES_MAX: u32 = 2_400;
 
 /// How the run is played.
 pub struct Playback {
@@ -147,6 +150,20 @@ impl LessonPage {
             (None, Some(until)) => self.replayed(run, until, frame_ms),
             (None, None) => self.played(ctx, run, frame_ms),
         }
+    }
+
+    /// Computes the remaining frames without drawing them, so the run ends where watching would have taken it.
+    pub(super) fn finish_animation(&mut self, ctx: &Context<Self>) {
+        let Some(run) = self.run.clone() else { return };
+        self.playback.pace.stop();
+        for frame in 0..ANIMATION_FRAMES_MAX {
+            if !self.situation().is_animated {
+                break;
+            }
+            self.steered_frame(ctx, &run, f64::from(frame) * FRAME_MS_MAX);
+        }
+        self.playback.pace.stop();
+        self.refresh();
     }
 
     /// One frame at a steady speed, up to a time at most.

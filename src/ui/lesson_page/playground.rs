@@ -11,9 +11,22 @@ use crate::ui::model::stage_tool::StageTool;
 use crate::ui::model::standstill::Motion;
 use crate::ui::widgets::notices::Tone;
 use kit::session::playground::{Player, Tick};
+use yew::Context;
 
 /// What is to be pressed next.
 const NEXT: &str = ".playground .btn--primary[data-role=suggestion], .playground [data-role=side]";
+
+/// What a clicker's Next does in a playground, in this order.
+#[derive(Copy, Clone)]
+pub(super) enum Press {
+    Suggestion(usize),
+    /// Skips to this time, at which the outcomes are known.
+    Outcome(Micros),
+    OtherSide,
+    /// An act that is only offered. It shows the limits of the safeguard, so it is done with that.
+    Optional(usize),
+    Leave,
+}
 
 impl LessonPage {
     pub(super) fn with_player<T>(&mut self, work: impl FnOnce(&mut Player, &mut dyn Session) -> T) -> Option<T> {
@@ -88,20 +101,29 @@ impl LessonPage {
         self.refresh();
     }
 
-    /// A clicker's Next: each suggestion, the switch, the acts that are only offered, and for an audience the next story.
-    pub(super) fn playground_onward(&mut self) -> Option<()> {
-        let is_under_way = self.with_player(|player, _| player.is_under_way())?;
-        let view = self.free.playground.as_ref()?;
-        let mut suggestions = view.suggestions.iter();
-        let offered = suggestions.position(|it| it.is_possible && !it.is_done);
-        match (view.next, view.horizon) {
-            (Some(next), _) => self.suggest(next),
-            (_, Some(horizon)) if is_under_way || view.outcomes.is_none() => self.skip_to(horizon),
-            _ if view.side == 0 => self.switch_side(1),
-            _ => match offered {
-                Some(offered) => self.suggest(offered),
-                None => self.next_story().unwrap_or_else(|| self.back_to_story()),
-            },
+    pub(super) fn next_press(&self) -> Option<Press> {
+        let (view, player) = (self.free.playground.as_ref()?, self.modes.shown().player.as_ref()?);
+        let offered = view.suggestions.iter().position(|it| it.is_possible && !it.is_done);
+        Some(match (view.next, view.horizon) {
+            (Some(next), _) => Press::Suggestion(next),
+            (_, Some(horizon)) if player.is_under_way() || view.outcomes.is_none() => Press::Outcome(horizon),
+            _ if view.side == 0 && !self.free.has_compared => Press::OtherSide,
+            _ => offered.map_or(Press::Leave, Press::Optional),
+        })
+    }
+
+    pub(super) fn playground_onward(&mut self, ctx: &Context<Self>) -> Option<()> {
+        match self.next_press()? {
+            Press::Suggestion(place) => self.suggest(place),
+            Press::Outcome(horizon) => self.skip_to(horizon),
+            Press::OtherSide => self.switch_side(1),
+            Press::Optional(place) => {
+                self.switch_side(0);
+                self.finish_animation(ctx);
+                self.free.has_compared = true;
+                self.suggest(place);
+            }
+            Press::Leave => self.next_story().unwrap_or_else(|| self.back_to_story()),
         }
         Some(())
     }

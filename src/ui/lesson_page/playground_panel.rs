@@ -1,12 +1,13 @@
 //! The tab *Play* in a playground. For an audience and in a frame, the same is laid out as a caption. Part of the chunk
 //! `actions`.
 
-use super::{Ask, LessonPage};
+use super::LessonPage;
+use super::playground::Press;
 use crate::i18n::fill;
 use crate::lessons::question;
 use crate::strings::PlayStrings;
+use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::modes::STORY_TAB;
 use crate::ui::model::stage_tool::StageTool;
 use crate::ui::model::standstill::Motion;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -26,6 +27,7 @@ impl LessonPage {
     pub(super) fn playground_panel(&self, is_caption: bool) -> Option<Html> {
         let (view, lang) = (self.free.playground.as_ref()?, self.lang());
         let about = self.run.as_ref()?.borrow().about();
+        let is_projected = is_caption && self.panes.presenter;
         let class = classes!(
             "playground",
             if is_caption { "playground--caption" } else { "playground--column" },
@@ -37,7 +39,7 @@ impl LessonPage {
             <div {class} data-role="playground" data-begun={view.has_acts.to_string()}>
                 <div class="playground__body">
                     <h2 class="playground__question">{ view.question.as_deref().unwrap_or(question(about, lang)) }</h2>
-                    { self.suggestions(view) }
+                    if is_projected { { self.next_button(view) } } else { { self.suggestions(view) } }
                     <div class="playground__result">
                         if view.has_acts || view.side == 1 { { self.both_outcomes(view, is_caption) } }
                     </div>
@@ -45,7 +47,26 @@ impl LessonPage {
                         if is_told { { self.caused() } } else { <p class="playground__scene">{ &view.scene }</p> }
                     </div>
                 </div>
-                if is_caption { { self.caption_buttons(view) } }
+                if is_caption && !is_projected { { self.caption_buttons(view) } }
+            </div>
+        })
+    }
+
+    /// An audience sees only what the clicker does next.
+    fn next_button(&self, view: &PlaygroundView) -> Option<Html> {
+        let strings = PlayStrings::of(self.lang());
+        let words = match self.next_press()? {
+            _ if self.situation().is_animated => strings.skip.to_owned(),
+            Press::Suggestion(place) | Press::Optional(place) => view.suggestions[place].label.clone(),
+            Press::Outcome(_) => strings.skip.to_owned(),
+            Press::OtherSide => fill(strings.same_acts, &[&view.sides[1]]),
+            Press::Leave => self.prefs.strings().story_continue.to_owned(),
+        };
+        Some(html! {
+            <div class="playground__try">
+                <button type="button" class="btn btn--primary" data-role="suggestion" onclick={self.links.act.reform(|_| Act::Continue)}>
+                    <span>{ words }</span>{ icon(Sign::Onward) }
+                </button>
             </div>
         })
     }
@@ -103,7 +124,8 @@ impl LessonPage {
         };
         let is_left_alone = view.has_own_acts || view.next.is_none() && !self.is_playing();
         // Beside a column, the dock has Skip.
-        let awaited = view.horizon.filter(|_| is_caption && is_left_alone && view.outcomes.is_none());
+        let awaited =
+            view.horizon.filter(|_| is_caption && !self.panes.presenter && is_left_alone && view.outcomes.is_none());
         // The run may go on after the moment at which the two sides are compared.
         let known_at = view.horizon.filter(|_| view.outcomes.is_some());
         let dated = if later.is_some() { other } else { shown };
@@ -141,15 +163,10 @@ impl LessonPage {
     }
 
     fn caption_buttons(&self, view: &PlaygroundView) -> Html {
-        let strings = PlayStrings::of(self.lang());
         html! {
             <div class="playground__acts">
                 if view.has_acts { { self.undo_button() } }
                 { self.start_again_button() }
-                if self.panes.presenter {
-                    <button type="button" class="btn" data-role="to-story"
-                        onclick={self.links.ask.reform(|_: MouseEvent| Ask::Tab(STORY_TAB))}>{ strings.to_story }</button>
-                }
             </div>
         }
     }

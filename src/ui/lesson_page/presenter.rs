@@ -1,6 +1,6 @@
 //! Presenter mode: what the audience sees besides the stage, and the lecturer's controls. Part of the tools chunk.
 
-use super::blank::Blank;
+use super::remote::Remote;
 use super::update::NO_OPTION;
 use super::{LessonPage, Mode, STORY_TAB, Words};
 use crate::i18n::fill;
@@ -24,10 +24,11 @@ impl LessonPage {
             <>
                 <Sheet css={STYLE} />
                 <Awake />
-                <Blank on={&self.links.act} />
+                <Remote on={&self.links.act} />
                 if !self.panes.story { { self.unseen_title() } }
                 if !self.panes.story { { self.broken_on_purpose() } }
                 <div class="hall__caption">{ self.line() }</div>
+                <div class="hall__slides" aria-live="polite">{ self.slide() }</div>
                 { self.lectern() }
                 { self.question() }
             </>

@@ -7,6 +7,7 @@ use crate::session::{Drive, EventRow, LinkError};
 use crate::sim::{Input, Micros, NodeId};
 use crate::ui::browser::resume::Keeper;
 use crate::ui::model::act::Thing;
+use crate::ui::model::onward::Slide;
 use crate::ui::model::partition::PartitionDraft;
 use crate::ui::model::story_progress::Standing;
 use crate::ui::widgets::notices::Notice;
@@ -55,6 +56,7 @@ pub struct Panes {
     pub tray: bool,
     pub partition: PartitionDraft,
     pub presenter: bool,
+    pub slide: Option<Slide>,
     /// True while the inspector is open. Presenting, it begins closed.
     pub inside: bool,
     /// How often the inspector was opened for its measurements.

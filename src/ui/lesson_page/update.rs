@@ -48,6 +48,10 @@ impl LessonPage {
                 self.show_tab(if self.is_free() { PLAY_TAB } else { STORY_TAB });
             }
         }
+        // These need the stage that a slide covers.
+        if matches!(act, Act::Step | Act::StepBack | Act::Inside | Act::Story) {
+            self.panes.slide = None;
+        }
         // The run is worth keeping from here on.
         fetch(ctx, Chunk::Links);
         if self.end_opening(&act) {
@@ -59,20 +63,25 @@ impl LessonPage {
         if matches!(act, Act::GoOn | Act::Onward) && !self.is_playing() {
             self.leave_violation();
         }
-        self.carry_out(next);
+        self.carry_out(ctx, next);
     }
 
-    pub(super) fn carry_out(&mut self, next: Next) {
+    pub(super) fn carry_out(&mut self, ctx: &Context<Self>, next: Next) {
         match next {
+            Next::FinishAnimation => self.finish_animation(ctx),
+            Next::LeaveSlide => self.panes.slide = None,
+            Next::StoryBefore => _ = self.previous_story(),
+            Next::Stay => {}
+            Next::ReplayShared => self.replay(ctx),
             Next::EndReplay => _ = self.end_contrast(),
-            Next::PlaygroundOnward => _ = self.playground_onward(),
+            Next::PlaygroundOnward => _ = self.playground_onward(ctx),
             Next::PlaygroundBack => _ = self.playground_back(),
             Next::AfterSummary => self.after_summary(),
             Next::BackToStory => self.back_to_story(),
             Next::CardBefore => self.story_back(),
             Next::ShowQuestion => self.show_question(),
             Next::RevealAnswer => self.move_to(Act::Answer(NO_OPTION)),
-            Next::PassQuestion => self.pass_question(),
+            Next::PassQuestion => self.pass_question(ctx),
             Next::Drive => self.drive_on(),
             Next::Play => self.play(),
             Next::PlayByHand => {
@@ -101,8 +110,8 @@ impl LessonPage {
 
             Act::SecondBack => self.second_back(ctx),
 
-            Act::Repair => self.repair(),
-            Act::PassQuestion => self.pass_question(),
+            Act::Repair => self.repair(ctx),
+            Act::PassQuestion => self.pass_question(ctx),
             Act::Pause => self.pause(),
             Act::Speed(milli) => self.playback.choose(Some(milli.clamp(SPEED_MILLI_MIN, SPEED_MILLI_MAX))),
             Act::Inject(inputs) => self.inject_own(ctx, &inputs),

@@ -15,6 +15,13 @@ pub enum Question {
     Answered,
 }
 
+/// A slide of a lecture that covers the stage. That of a story's summary follows from the story's state.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum Slide {
+    Opening,
+    Closing,
+}
+
 /// All that the decision depends on.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Situation {
@@ -22,7 +29,12 @@ pub struct Situation {
     pub question: Question,
     pub is_story_tab: bool,
     pub is_presenting: bool,
+    pub slide: Option<Slide>,
     pub is_playing: bool,
+    /// The run plays towards a moment at which it will stop: a card, or the end of a press or of a shared run.
+    pub is_animated: bool,
+    /// The run has its sharer's note, which any other run would lose.
+    pub has_note: bool,
     /// The reader has pressed Play in the story, so the cards turn as the run reaches them.
     pub is_played: bool,
     /// The story is on its way to a card.
@@ -38,6 +50,12 @@ pub struct Situation {
 /// What the page does.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Next {
+    FinishAnimation,
+    LeaveSlide,
+    StoryBefore,
+    Stay,
+    /// Plays a shared run again, up to its moment.
+    ReplayShared,
     /// Goes back from a replay to the story's run.
     EndReplay,
     PlaygroundOnward,
@@ -63,10 +81,19 @@ impl Situation {
     pub fn decide(&self, act: &Act) -> Option<Next> {
         let is_asked_aloud = self.is_presenting && self.question == Question::Open;
         Some(match act {
+            Act::Continue | Act::Onward if self.slide == Some(Slide::Closing) => Next::Stay,
+            Act::StoryBack if self.slide == Some(Slide::Opening) => Next::StoryBefore,
+            Act::Continue | Act::Onward | Act::StoryBack if self.slide.is_some() => Next::LeaveSlide,
             Act::Continue | Act::GoOn | Act::Onward | Act::StoryBack if self.is_replay => Next::EndReplay,
+            Act::Continue if self.is_animated => Next::FinishAnimation,
+            Act::Continue | Act::StoryBack
+                if self.has_note && self.is_presenting && self.question == Question::None =>
+            {
+                Next::ReplayShared
+            }
             Act::Continue if self.is_playground => Next::PlaygroundOnward,
             Act::StoryBack if self.is_playground => Next::PlaygroundBack,
-            Act::Continue if self.is_presenting && self.is_at_summary => Next::AfterSummary,
+            Act::Continue | Act::Onward if self.is_presenting && self.is_at_summary => Next::AfterSummary,
             // The story does nothing in the learner's run. A clicker leads back to the story's own.
             Act::Continue | Act::StoryBack if self.is_learners() && self.question == Question::None => {
                 Next::BackToStory
@@ -132,7 +159,10 @@ mod tests {
     fn at_a_card_the_story_goes_on_and_play_leaves_its_acts_out() {
         check(story(), [Drive, Drive, PlayByHand, CardBefore]);
         check(Situation { is_driven: true, ..story() }, [Drive, Drive, Drive, CardBefore]);
-        check(Situation { is_driven: true, is_playing: true, ..story() }, [Drive, Pause, Pause, CardBefore]);
+        check(
+            Situation { is_driven: true, is_playing: true, is_animated: true, ..story() },
+            [FinishAnimation, Pause, Pause, CardBefore],
+        );
         check(Situation { is_played: true, ..story() }, [Drive, PlayByHand, PlayByHand, CardBefore]);
         assert_eq!(story().decide(&Act::Step), None);
     }
@@ -150,7 +180,20 @@ mod tests {
     fn after_the_summary_only_a_lecture_goes_further() {
         let summary = Situation { is_at_summary: true, has_more: false, ..story() };
         check(summary, [Drive, Play, PlayByHand, CardBefore]);
-        check(Situation { is_presenting: true, ..summary }, [AfterSummary, Play, PlayByHand, CardBefore]);
+        check(Situation { is_presenting: true, ..summary }, [AfterSummary, AfterSummary, PlayByHand, CardBefore]);
+    }
+
+    #[test]
+    fn a_slide_is_left_only_towards_the_lecture() {
+        let at = |slide| Situation { slide: Some(slide), is_presenting: true, is_playground: true, ..story() };
+        check(at(Slide::Opening), [LeaveSlide, LeaveSlide, PlayByHand, StoryBefore]);
+        check(at(Slide::Closing), [Stay, Stay, PlayByHand, LeaveSlide]);
+    }
+
+    #[test]
+    fn a_clicker_keeps_a_sharers_note() {
+        let noted = Situation { mode: Mode::Free, has_note: true, is_presenting: true, is_playground: true, ..story() };
+        check(noted, [ReplayShared, Play, Play, ReplayShared]);
     }
 
     #[test]

@@ -294,8 +294,8 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     if let Some(crash) = crash.filter(|_| left < usize::from(need) && stranded(played, lang).is_none()) {
         let words = say!(
             lang,
-            "Only {left} of {all} acceptors are left, so no further ballot can succeed. What was chosen stays chosen.",
-            "{all} 个接受者只剩 {left} 个，之后的提案都无法通过。已经选定的值不受影响。"
+            "Only {left} of {all} acceptors are left, so no further ballot can succeed.",
+            "{all} 个接受者只剩 {left} 个，之后的提案都无法通过。"
         );
         // Of four sentences, the first matters least by now.
         sentences.drain(..sentences.len().saturating_sub(2));

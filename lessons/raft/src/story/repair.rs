@@ -196,8 +196,8 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         let words = match MAJORITY.contains(&id) {
             true => say!(
                 lang,
-                "S{id} copies the leader's log over x = 9, a write already confirmed to C3.",
-                "S{id} 用领导者的日志覆盖了 x = 9，而 C3 早已收到这次写入的确认。"
+                "S{id} copies S1's log over x = 9, a write already confirmed to C3.",
+                "S{id} 用 S1 的日志覆盖了 x = 9，而 C3 早已收到这次写入的确认。"
             ),
             false => say!(
                 lang,
@@ -207,5 +207,15 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         };
         Sentence::new(record, id, words)
     });
-    [vote, conflict, deleted].into_iter().flatten().collect()
+    // Where S1 has won, the stage ends with the next leader, so the sentences must too.
+    let mut leaders = played.notes().filter(|(.., note)| matches!(note, Note::BecameLeader { .. }));
+    let successor = leaders.nth(1).filter(|_| deleted.is_some()).map(|(record, id, _)| {
+        let words = say!(
+            lang,
+            "S{id} wins the next election, too late to save x = 9.",
+            "S{id} 赢得下一次选举，但已来不及保住 x = 9。"
+        );
+        Sentence::new(record, id, words)
+    });
+    [vote, successor.or(conflict), deleted].into_iter().flatten().collect()
 }

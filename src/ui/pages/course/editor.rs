@@ -2,7 +2,7 @@
 //! and can be edited later.
 
 use super::brief_editor::{TOO_LONG, is_too_long};
-use super::lesson_editor::Choosing;
+use super::lesson_editor::{Choosing, withheld_stories};
 use super::overview::{EDITOR, overview, show_editor};
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
 use crate::homework::syllabus::Syllabus;
@@ -283,6 +283,7 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
             } else if is_too_long(syllabus) {
                 <p class="notice notice--bad" role="alert">{ TOO_LONG.get(lang) }</p>
             } else {
+                { withheld_stories(syllabus, lang) }
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}
                     value={address.clone()} data-role="course-link" />
                 { classroom_url::note(Strings::of(lang), &site) }

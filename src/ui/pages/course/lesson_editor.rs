@@ -9,6 +9,7 @@ use crate::strings::LabStrings;
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::model::route::{DESIGN, Page};
 use crate::ui::model::stories::{demonstration, is_offered};
+use crate::ui::model::story_progress::StoryId;
 use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::site::map::minutes;
 use yew::prelude::*;
@@ -157,6 +158,17 @@ fn taken(syllabus: &Syllabus, entry: &Entry, kind: Kind) -> Vec<&'static str> {
 fn spoils(syllabus: &Syllabus, lesson: &str, name: &str) -> bool {
     let both = demonstration(lesson, name).zip(Part::of(&syllabus.query(), lesson));
     both.is_some_and(|(story, course)| story.spoils(&course))
+}
+
+/// Says which stories the course leaves out because they would give away a hidden solution.
+pub fn withheld_stories(syllabus: &Syllabus, lang: Lang) -> Option<Html> {
+    let is_withheld = |story: &StoryId| {
+        let (lesson, name) = (story.lesson, story.name());
+        syllabus.has_story(lesson, name) && spoils(syllabus, lesson, name) && !is_offered(syllabus, lesson, name)
+    };
+    let titles = Vec::from_iter(StoryId::all().filter(is_withheld).map(|story| format!("“{}”", story.title(lang))));
+    let words = fill(LabStrings::of(lang).teach_withheld, &[&titles.join(lang.pick(", ", "、"))]);
+    (!titles.is_empty()).then(|| html! { <p class="notice" role="status" data-role="withheld">{ words }</p> })
 }
 
 /// Makes these the course's. The list keeps the lesson's order, and is left out when that means the same.

@@ -4,9 +4,12 @@ use crate::i18n::{Lang, fill};
 use crate::lessons::{abouts, position};
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::focus::come_to;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::lecture::Lecture;
 use crate::ui::model::paths::{PATHS, Path};
 use crate::ui::model::route::Page;
 use crate::ui::site::offline::KeepOffline;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The id of the course editor's heading.
@@ -29,7 +32,11 @@ pub fn overview(lang: Lang) -> Html {
         |page: Page, name: &'static str| html! { <a class="btn" href={format!("#/{}", page.name())}>{ name }</a> };
     let button = |go: fn(), name: &'static str| html! { <button type="button" class="btn" onclick={move |_| go()}>{ name }</button> };
     let ways = [
-        (lab.teach_lecture, lab.teach_lecture_note, link(Page::Guide, strings.guides)),
+        (
+            lab.teach_lecture,
+            lab.teach_lecture_note,
+            html! { <div class="beside__stack"><LectureChoice />{ link(Page::Guide, strings.guides) }</div> },
+        ),
         (lab.teach_set, lab.teach_set_note, button(show_editor, lab.teach_course)),
         (lab.teach_marks, lab.teach_marks_note, button(|| show_at_top("[data-role=earlier]"), lab.grade_title)),
         (lab.teach_offline, lab.teach_offline_note, html! { <KeepOffline /> }),
@@ -43,6 +50,25 @@ pub fn overview(lang: Lang) -> Html {
             <p class="beside__row" data-role="as-student">
                 { lab.teach_as_student }{ link(Page::Course, strings.course) }{ link(Page::Tasks, strings.homework) }
             </p>
+        </>
+    }
+}
+
+/// A lesson, and the way to present all its stories.
+#[component]
+fn LectureChoice() -> Html {
+    let (lang, chosen) = (use_prefs().lang(), use_state(|| 0));
+    let (lab, set) = (LabStrings::of(lang), chosen.setter());
+    let choose = move |event: Event| {
+        set.set(position(&event.target_unchecked_into::<HtmlSelectElement>().value()).unwrap_or(0));
+    };
+    let options = abouts().iter().enumerate().map(|(place, about)| {
+        html! { <option value={about.id} selected={place == *chosen}>{ about.title.get(lang) }</option> }
+    });
+    html! {
+        <>
+            <select aria-label={lab.teach_present_lesson} onchange={choose}>{ for options }</select>
+            <a class="btn btn--primary" href={Lecture::named("1", abouts()[*chosen].id, None).address(0, false)}>{ lab.teach_present }</a>
         </>
     }
 }

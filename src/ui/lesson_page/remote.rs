@@ -1,6 +1,7 @@
-//! The blank screen of presenter mode. A clicker's button for it sends `.` or B, as slides expect.
+//! The keys that a presenter's remote may send besides Page Down and Page Up: the arrows, and `.` or B for a blank screen.
 
-use crate::ui::browser::keyboard::key_name;
+use crate::ui::browser::focus::BY_POINTER;
+use crate::ui::browser::keyboard::{is_typing, key_name};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -8,16 +9,16 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-/// The properties of [`Blank`].
+/// The properties of [`Remote`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Called to pause the run, which nobody sees any more.
+    /// Called to go on or back, and to pause a run that nobody sees any more.
     pub on: Callback<Act>,
 }
 
-/// Blanks the screen at one of those keys. The next key or click brings the page back, and does nothing else.
+/// Listens for those keys. On a blank screen, the next key or click brings the page back, and does nothing else.
 #[component]
-pub fn Blank(props: &Props) -> Html {
+pub fn Remote(props: &Props) -> Html {
     let (prefs, is_blank) = (use_prefs(), use_state(|| false));
     let (set, on) = (is_blank.setter(), props.on.clone());
     use_effect_with((*is_blank, prefs.settings.keys), move |&(is_blank, has_keys)| {
@@ -36,6 +37,10 @@ pub fn Blank(props: &Props) -> Html {
                     if !is_blank {
                         on.emit(Act::Pause);
                     }
+                } else if let Some(act) = event.dyn_ref().and_then(arrow) {
+                    event.prevent_default();
+                    event.stop_immediate_propagation();
+                    on.emit(act);
                 }
             }))
         };
@@ -46,6 +51,21 @@ pub fn Blank(props: &Props) -> Html {
         <div role="status">
             if *is_blank { <div class="hall__blank" data-role="blank"><p class="unseen">{ prefs.strings().more().blank }</p></div> }
         </div>
+    }
+}
+
+/// A control that was reached by keyboard keeps its arrows. One that was only clicked would leave the remote dead.
+fn arrow(event: &KeyboardEvent) -> Option<Act> {
+    let users = match BY_POINTER.get() {
+        true => ".menu, .tray",
+        false => ".menu, .tray, .stage, .tools, .lesson__inspector, input, [role=slider], [role=tab], [role=radio]",
+    };
+    let user = event.target_dyn_into::<Element>().and_then(|target| target.closest(users).ok()?);
+    match &*event.key() {
+        _ if event.shift_key() || is_typing(event) || user.is_some() => None,
+        "ArrowRight" | "ArrowDown" => Some(Act::Continue),
+        "ArrowLeft" | "ArrowUp" => Some(Act::StoryBack),
+        _ => None,
     }
 }
 
