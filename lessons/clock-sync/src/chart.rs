@@ -16,6 +16,8 @@ const AXIS: f64 = 120.0;
 /// The axis spans this to each side, with one row or with two; or else twice as much, and so on. A story's interval
 /// thus widens on one scale.
 const SCALES_MS_MIN: [i64; 2] = [300, 100];
+/// The radius of the circle that a card draws round a place.
+const PINNED: f64 = 9.0;
 const WRONG: Tint = Tint(6);
 
 /// What is drawn of a running server, in milliseconds ahead of true time.
@@ -66,20 +68,38 @@ impl Chart {
         self.rows.iter().find(|row| row.id == id)
     }
 
-    pub fn true_time() -> Subject {
-        Subject::Circle(Point { x: MIDDLE, y: AXIS }, 13.0)
-    }
-
     pub fn estimate(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.error), 13.0))
+        Some(Subject::Circle(self.at(id, self.row(id)?.error), PINNED))
     }
 
     pub fn earliest(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.0), 13.0))
+        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.0), PINNED))
     }
 
     pub fn latest(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.1), 13.0))
+        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.1), PINNED))
+    }
+
+    /// A row's error and the ends of its interval. Of two rows, each says how far ahead its next stamp would be.
+    fn labels(&self, row: &Row, tint: Tint, lang: Lang) -> Vec<Mark> {
+        let Point { x, y } = self.at(row.id, row.error);
+        // Near the dot, but clear of the line of true time.
+        let (place, align) = match (self.has_two_rows, row.error < 0) {
+            (true, _) => ((MIDDLE - 24.0, y - 14.0), Align::End),
+            (false, true) => (((x + 42.0).min(MIDDLE - 4.0), y + 26.0), Align::End),
+            (false, false) => (((x - 42.0).clamp(MIDDLE + 4.0, 260.0), y + 26.0), Align::Start),
+        };
+        let words = format!("S{}{}", row.id.0, lang.pick(": ", "：")) + &error(row.error, lang);
+        let mut labels = vec![Mark::label(place, align, words, tint)];
+        let Some((from, to)) = row.interval.filter(|(from, to)| from < to) else { return labels };
+        let [left, right] = [from, to].map(|it| self.at(row.id, it).x);
+        if self.has_two_rows && to > 0 {
+            labels.push(Mark::label(((right + 4.0).min(322.0), y - 14.0), Align::Start, format!("+{to} ms"), tint));
+        } else if !self.has_two_rows && left > 50.0 && right < 330.0 {
+            labels.push(Mark::label((left - 21.0, y + 5.6), Align::End, say!(lang, "earliest", "最早"), tint));
+            labels.push(Mark::label((right + 21.0, y + 5.6), Align::Start, say!(lang, "latest", "最晚"), tint));
+        }
+        labels
     }
 
     pub fn marks(&self, lang: Lang) -> Vec<Mark> {
@@ -97,8 +117,7 @@ impl Chart {
                 marks.push(bar(from, (to.x - from.x).max(1.0), 16.0, tint, false));
             }
             marks.push(Mark::Dot { at, radius: 4.5, tint });
-            let words = format!("S{}{}", row.id.0, lang.pick(": ", "：")) + &error(row.error, lang);
-            marks.push(Mark::label((MIDDLE - REACH, at.y - 16.0), Align::Start, words, tint));
+            marks.extend(self.labels(row, tint, lang));
             if let Some(((from, to), ahead)) = row.interval.zip(row.stamp).filter(|it| it.1.abs() <= scale) {
                 let Point { x, y } = self.at(row.id, ahead);
                 marks.push(bar(Point { x, y }, 2.5, 24.0, colour(row.id), true));

@@ -13,17 +13,18 @@ use kit::{arc, key_of, row, talks};
 
 impl Picture for ClockSyncLesson {
     type Memo = ();
+    const SHOWS_CLOCKS: bool = true;
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let chart = |wide, tall| Zone::new(Form::Backdrop(AREA), [], Spot::dots(wide), Spot::dots(tall));
         if !Self::protocol(params).has_writes {
-            let one = |id, [wide, tall]: [[f64; 2]; 2], rows| {
-                let spot = |[x, y]: [f64; 2], width| Spot::new([x, y, x, y], width, rows);
-                Zone::new(Form::Line, [id], spot(wide, 260.0), spot(tall, 164.0))
+            let one = |id, [wide, tall]: [[f64; 2]; 2], rows: u8| {
+                let spot = |[x, y]: [f64; 2], width, rows| Spot::new([x, y, x, y], width, rows);
+                Zone::new(Form::Line, [id], spot(wide, 210.0, rows), spot(tall, 164.0, rows.min(3)))
             };
             return vec![
-                one(TIME, [[0.05, 0.062], [0.0, 0.0]], 1),
-                one(S1, [[0.95, 0.0], [1.0, 0.47]], 3),
+                one(TIME, [[0.0, 0.139], [0.0, 0.0]], 1),
+                one(S1, [[1.0, 0.0], [1.0, 0.47]], 4),
                 chart([0.1, 0.42, 0.9, 1.0], [0.0, 0.66, 1.0, 1.0]),
             ];
         }
@@ -108,16 +109,18 @@ fn sync_facts(world: &World<ClockSync>, id: NodeId, server: &Server, lang: Lang,
     let (now, unknown) = (interval(world, id), || say!(lang, "unknown", "未知"));
     let bound = now.map_or_else(unknown, |it| format!("±{} ms", bound_ms(it)));
     let offset = now.map_or_else(|| say!(lang, "none yet", "还没有"), |_| signed(server.offset_us));
+    let trip = server.sample.map(|it| it.answered_us - it.asked_us);
+    let trip_label = lang.pick("round trip", "往返时间");
     let (bound_label, offset_label) = (lang.pick("uncertainty", "不确定度"), lang.pick("correction", "校正量"));
     facts
         .show_as(bound_label, Fact::words("bound", bound_label, bound))
         .show_as(offset_label, Fact::words("offset", offset_label, offset))
+        .show(Fact::words("trip", trip_label, trip.map_or_else(unknown, in_ms)))
         .inspect(|| {
-            let trip = server.sample.map(|it| it.answered_us - it.asked_us);
             let rows = [
                 ("earliest", now.map(|it| it.earliest_us)),
                 ("latest", now.map(|it| it.latest_us)),
-                (lang.pick("round trip", "往返时间"), trip),
+                (trip_label, trip),
                 (lang.pick("wall clock", "日历时钟"), Some(wall_us(world, id))),
             ];
             rows.map(|(name, us)| row(name, us.map_or_else(unknown, in_ms), false))

@@ -2,6 +2,7 @@
 //! keeps the room for it.
 
 use crate::scene::{Chart, ChartBar, ChartLine, ChartPlot, Stretch, Stroke};
+use crate::session::short;
 use crate::ui::stage::px;
 use yew::prelude::*;
 
@@ -17,6 +18,9 @@ pub struct Props {
     pub window: Stretch,
     /// Changes whenever they may have changed.
     pub revision: u32,
+    /// For each sentence of the card, the line or bar that it is about.
+    #[prop_or_default]
+    pub pins: Vec<Option<usize>>,
 }
 
 /// The chart. Screen readers get a one-sentence summary; the State tab has the numbers.
@@ -26,21 +30,30 @@ pub fn ChartView(props: &Props) -> Html {
         return Html::default();
     };
     let (class, plot) = match &chart.plot {
-        ChartPlot::Lines(all) => ("chart__lines", lines(all)),
-        ChartPlot::Bars(all) => ("chart__bars", bars(all)),
+        ChartPlot::Lines(all) => ("chart__lines", lines(all, &props.pins)),
+        ChartPlot::Bars(all) => ("chart__bars", bars(all, &props.pins)),
     };
     html! {
         <figure {class} role="img" aria-label={chart.words}>
             <p>{ chart.title }</p>
             { plot }
+            if matches!(chart.plot, ChartPlot::Lines(_)) {
+                <div class="chart__times"><span>{ short(props.window.from) }</span><span>{ short(props.window.from + props.window.span) }</span></div>
+            }
         </figure>
     }
 }
 
-fn lines(lines: &[ChartLine]) -> Html {
-    let names = lines.iter().map(|line| {
+/// The numbers of the sentences about the line or bar at a place.
+fn numbers(place: usize, pins: &[Option<usize>]) -> Html {
+    let own = pins.iter().enumerate().filter(|(_, pin)| **pin == Some(place));
+    own.map(|(index, _)| html! { <span class="chart__pin">{ index + 1 }</span> }).collect()
+}
+
+fn lines(lines: &[ChartLine], pins: &[Option<usize>]) -> Html {
+    let names = lines.iter().enumerate().map(|(place, line)| {
         html! {
-            <li key={line.label} class={look(line)}>{ line.label }{ " " }<b>{ &line.value }</b></li>
+            <li key={line.label} class={look(line)}>{ numbers(place, pins) }{ line.label }{ " " }<b>{ &line.value }</b></li>
         }
     });
     // Each line is thinner than the one under it, so that all are seen where they coincide.
@@ -81,15 +94,15 @@ fn path(line: &ChartLine) -> String {
     }
 }
 
-fn bars(bars: &[ChartBar]) -> Html {
-    let bar = |bar: &ChartBar| {
+fn bars(bars: &[ChartBar], pins: &[Option<usize>]) -> Html {
+    let bar = |(place, bar): (usize, &ChartBar)| {
         html! {
             <li key={bar.label.clone()} class={bar.own.then_some("chart__own")}>
-                <span>{ &bar.label }</span>
+                <span>{ numbers(place, pins) }{ &bar.label }</span>
                 <i ~style={format!("--share:{:.4}", bar.share)}></i>
                 <b>{ &bar.value }</b>
             </li>
         }
     };
-    html! { <ul>{ for bars.iter().map(bar) }</ul> }
+    html! { <ul>{ for bars.iter().enumerate().map(bar) }</ul> }
 }

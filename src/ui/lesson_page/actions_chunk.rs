@@ -64,7 +64,7 @@ pub struct Actions {
     pub(super) outcomes: View,
     pub(super) ways_back: View,
     pub(super) logs: View,
-    pub(super) main_logs: View,
+    pub(super) main_picture: View,
     pub(super) overlays: View,
     pub(super) live: View,
     /// What stands in the place of the lesson, of its card column, and over that column, if anything does.
@@ -116,7 +116,7 @@ pub static ACTIONS: Actions = Actions {
     heading: LessonPage::heading,
     outcomes: |page, _| page.outcomes().unwrap_or_default(),
     logs: |page, _| page.logs().unwrap_or_default(),
-    main_logs: |page, _| page.main_logs().unwrap_or_default(),
+    main_picture: |page, ctx| page.main_logs().or_else(|| page.main_chart(ctx)).unwrap_or_default(),
     ways_back: LessonPage::ways_back,
     overlays: LessonPage::overlays,
     live: |page, _| page.live_region(),

@@ -109,7 +109,7 @@ impl LessonPage {
                     onfocusin={|_: FocusEvent| Chunk::Tools.ahead()}>
                     { self.after_action(ctx, |actions| actions.tool_bar) }
                     <Deferred>{ self.stage() }</Deferred>
-                    { self.after_action(ctx, |actions| actions.main_logs) }
+                    { self.after_action(ctx, |actions| actions.main_picture) }
                 </section>
                 { self.strip(ctx, &status) }
                 <Deferred>{ self.dock(ctx, &status) }</Deferred>

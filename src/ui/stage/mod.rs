@@ -272,7 +272,7 @@ impl Stage {
         let within = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
         let far = if props.marks.is_some() { FAR_IN_PLAY } else { FAR };
         let least = if props.is_compact { Point { y: 0.0, ..LEAST } } else { LEAST };
-        let drawn = match (props.staging.is_beside_logs, props.far) {
+        let drawn = match (props.staging.is_beside_main_picture(), props.far) {
             (true, true) => FAR_BESIDE_LOGS,
             (true, false) => TALL,
             (false, true) => far,

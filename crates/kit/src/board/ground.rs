@@ -25,7 +25,10 @@ pub fn draw(staging: &Staging, card: &Card, layout: &Layout, room: &mut Room, no
     room.read(&mut svg);
     let sets = || scene.sets.iter().enumerate().filter(|_| card.shows_sets());
     for (k, set) in sets() {
-        band(&mut svg, set, layout, 7.0 + 4.0 * k as f64);
+        match card.dims() && scene.sets.len() > 1 {
+            true => rings(&mut svg, set, layout, k),
+            false => band(&mut svg, set, layout, 7.0 + 4.0 * k as f64),
+        }
         key(notes, (k, set), layout, room);
     }
     // A band may pass behind a node that is not in its set.
@@ -70,6 +73,16 @@ fn band(svg: &mut Svg, set: &SceneSet, layout: &Layout, margin: f64) {
     let middles: Vec<Point> = areas.iter().map(|area| area.at).collect();
     let corners: Vec<String> = round(&middles).into_iter().map(pair).collect();
     svg.path("", &format!("M{}Z", corners.join("L")));
+    svg.close();
+}
+
+/// A ring round each member. Where a card compares sets their bands would merge, but two rings can be counted.
+fn rings(svg: &mut Svg, set: &SceneSet, layout: &Layout, place: usize) {
+    let margin = 3.0 + 4.5 * place as f64;
+    svg.open(&tinted(if place == 0 { "set set--rings" } else { "set set--rings set--later" }, set.tint));
+    for id in &set.nodes {
+        svg.rect("", grown(layout.seat(*id).area, margin), 11.0 + margin);
+    }
     svg.close();
 }
 

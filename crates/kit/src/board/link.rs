@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::room::Room;
-use super::staging::Staging;
+use super::staging::{Card, Staging};
 use super::svg::{Svg, curve, head, segment};
 use crate::scene::{SceneLink, Site, Way};
 use engine::sim::NodeId;
@@ -16,8 +16,14 @@ const PARTED_MAX: usize = 12;
 /// The classes and the content of each link.
 ///
 /// At a card, which concerns the nodes of `focus`, the rift stands for the links that it cuts, and a cut between other
-/// nodes is left out.
-pub fn draw(staging: &Staging, focus: Option<&[NodeId]>, room: &Room, layout: &Layout) -> Vec<(String, Rc<str>)> {
+/// nodes is left out. Of the whole links it shows those that it names, and all if it introduces the system.
+pub fn draw(
+    staging: &Staging,
+    card: &Card,
+    focus: Option<&[NodeId]>,
+    room: &Room,
+    layout: &Layout,
+) -> Vec<(String, Rc<str>)> {
     let links = &staging.scene.links;
     let rifts = |link: &SceneLink| {
         staging.rift_on((link.a, link.b), link.way).zip(staging.rift_on((link.b, link.a), link.way.back()))
@@ -34,6 +40,8 @@ pub fn draw(staging: &Staging, focus: Option<&[NodeId]>, room: &Room, layout: &L
         let mut class = "link".to_owned();
         for (is, more) in [
             (link.used, " link--used"),
+            (card.is_first && card.trails.is_empty(), " link--shown"),
+            (card.names_link(link.a, link.b), " link--shown link--named"),
             (link.special, " link--special"),
             (link.cut_ab && link.cut_ba, " link--cut"),
             (link.cut_ab != link.cut_ba, " link--half"),

@@ -175,7 +175,7 @@ impl Board {
         for link in staging.scene.links.iter_mut().filter(|_| card.dims()) {
             link.used = false;
         }
-        board.links = link::draw(&staging, concerned.as_deref().filter(|_| card.dims()), &board.room, layout);
+        board.links = link::draw(&staging, &card, concerned.as_deref().filter(|_| card.dims()), &board.room, layout);
         mark(&staging, &mut board.room);
         let mut traffic = Traffic { layout, card: &card, showing, room: &mut board.room };
         if let Some(still) = still {

@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::room::{Room, Target};
 use super::staging::{Card, Staging};
 use super::svg::{Font, Svg, at, grown, joined, segment};
-use crate::scene::{Area, Scene, Subject};
+use crate::scene::{Area, Scene, SceneLink, Subject};
 use engine::sim::{NodeId, RecordId};
 
 const RADIUS: f64 = 13.0;
@@ -32,7 +32,7 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Room, no
     let mut discs: Vec<Area> = Vec::new();
     let mut numbers = Svg::default();
     for (number, pin) in (1..).zip(card.pins.iter().flatten().take(card.told())) {
-        if staging.is_beside_logs && matches!(pin, Subject::Cells(_)) {
+        if staging.is_beside_logs && matches!(pin, Subject::Cells(_)) || matches!(pin, Subject::Chart(_)) {
             continue;
         }
         if let Subject::Facts(nodes, fact) = pin
@@ -44,8 +44,8 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Room, no
         let is_fact = matches!(pin, Subject::Facts(..) | Subject::Lamp(_));
         if let Subject::Circle(..) = pin {
             notes.circle("outline", areas[0].at, areas[0].size.x / 2.0);
-            // The corners of this square lie on the circle.
-            areas[0] = grown(areas[0], -0.146 * areas[0].size.x);
+            // A pin on a corner of this square touches the circle from outside.
+            areas[0] = grown(areas[0], RADIUS / 2.0 - 0.146 * areas[0].size.x);
         } else if is_fact {
             areas.iter().for_each(|area| notes.rect("outline", *area, 7.0));
         }
@@ -60,7 +60,12 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Room, no
             let own = areas.first().filter(|_| is_whole)?;
             let is_rival = |it: &&(Target, Area)| matches!(it.0, Target::Node(_) | Target::Message(_)) && it.1 != *own;
             let plates = room.targets.iter().filter(is_rival);
-            let others: Vec<Area> = plates.map(|it| it.1).chain(discs.iter().chain(&room.tips).copied()).collect();
+            let cuts = staging.scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).map(middle);
+            let others: Vec<Area> = plates
+                .map(|it| it.1)
+                .chain(cuts.filter(|_| staging.partition.is_none()))
+                .chain(discs.iter().chain(&room.tips).copied())
+                .collect();
             disc(*own, &EDGES, room, &others)
         };
         let found = is_fact.then(|| place(ENDS)).flatten().or_else(apart).or_else(|| place(&EDGES));
@@ -126,7 +131,15 @@ fn call_out(
     Some(())
 }
 
+/// The middle of a link, with the marks of its cut if it has one.
+fn middle(link: &SceneLink) -> Area {
+    let side = if link.cut_ab || link.cut_ba { 40.0 } else { 8.0 };
+    Area { at: link.way.at(0.5), size: at(side, side) }
+}
+
 fn areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Room) -> Vec<Area> {
+    let link =
+        |(a, b): (NodeId, NodeId)| scene.links.iter().find(|it| (it.a, it.b) == (a.min(b), a.max(b))).map(middle);
     let targets: Vec<Target> = match pin {
         // A crowd is one thing.
         Subject::Nodes(nodes) if nodes.iter().all(|id| layout.seat(*id).is_dot()) => {
@@ -135,16 +148,13 @@ fn areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Room) -> Vec<Area
         }
         Subject::Nodes(nodes) => nodes.iter().map(|id| Target::Node(*id)).collect(),
         Subject::Facts(nodes, fact) => nodes.iter().map(|id| Target::Fact(*id, fact)).collect(),
-        Subject::Messages(all) => all.iter().map(|sent| Target::Message(*sent)).collect(),
+        Subject::Chart(_) => Vec::new(),
+        Subject::Messages(all) | Subject::Timed(all) => all.iter().map(|sent| Target::Message(*sent)).collect(),
         Subject::Cells(cells) => cells.iter().map(|(id, _)| Target::Node(*id)).collect(),
         Subject::Set(set) => vec![Target::Set(*set)],
         Subject::Lamp(lamp) => vec![Target::Lamp(*lamp)],
-        Subject::Link(a, b) => {
-            let link = scene.links.iter().find(|link| (link.a, link.b) == (*a.min(b), *a.max(b)));
-            // Beside the marks of a cut, not upon them.
-            let size = at(34.0, 34.0);
-            return link.map(|link| Area { at: link.way.at(0.5), size }).into_iter().collect();
-        }
+        Subject::Link(a, b) => return link((*a, *b)).into_iter().collect(),
+        Subject::Links(all) => return all.iter().copied().filter_map(link).collect(),
         Subject::Circle(middle, radius) => {
             let side = 2.0 * layout.fit.length(*radius);
             return vec![Area { at: layout.fit.place(*middle), size: at(side, side) }];

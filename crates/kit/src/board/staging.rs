@@ -58,6 +58,11 @@ impl Staging {
         self.is_beside_logs = true;
     }
 
+    /// Whether the nodes have only a part of the stage, beside the table of logs or the chart.
+    pub fn is_beside_main_picture(&self) -> bool {
+        self.is_beside_logs || self.card.as_ref().is_some_and(Card::is_about_chart)
+    }
+
     /// How far along a way from one node to another the rift is, if it runs between them.
     pub(super) fn rift_on(&self, ends: (NodeId, NodeId), way: Way) -> Option<f64> {
         let partition = self.partition.as_ref()?;
@@ -79,6 +84,8 @@ pub struct Plate {
 pub struct Card {
     /// Whether the run has come to it.
     pub is_reached: bool,
+    /// Whether it is the first of its story, and so introduces the system.
+    pub is_first: bool,
     /// The subject of each sentence; `None` until its event has happened.
     pub pins: Vec<Option<Subject>>,
     /// The node at which the card's event happened, for a card without pins.
@@ -122,7 +129,28 @@ pub enum Ending {
 impl Card {
     /// How many of its sentences have happened: they appear in order.
     pub fn told(&self) -> usize {
-        self.pins.iter().take_while(|pin| pin.is_some()).count()
+        let has_happened = |pin: &Subject| self.is_reached || !matches!(pin, Subject::Chart(_));
+        self.pins.iter().take_while(|pin| pin.as_ref().is_some_and(has_happened)).count()
+    }
+
+    /// Whether a sentence is about the chart, which is then the main picture.
+    pub fn is_about_chart(&self) -> bool {
+        self.pins.iter().any(|pin| matches!(pin, Some(Subject::Chart(_))))
+    }
+
+    /// For each sentence so far, the line or bar of the chart that it is about.
+    pub fn chart_pins(&self) -> Vec<Option<usize>> {
+        let place = |pin: &Option<Subject>| if let Some(Subject::Chart(place)) = pin { Some(*place) } else { None };
+        self.pins[..self.told()].iter().map(place).collect()
+    }
+
+    pub(super) fn names_link(&self, a: NodeId, b: NodeId) -> bool {
+        let is_it = |ends: &(NodeId, NodeId)| *ends == (a, b) || *ends == (b, a);
+        self.pins.iter().flatten().any(|pin| match pin {
+            Subject::Link(from, to) => is_it(&(*from, *to)),
+            Subject::Links(all) => all.iter().any(is_it),
+            _ => false,
+        })
     }
 
     /// The nodes that it points at, or whose messages it follows.
@@ -137,7 +165,12 @@ impl Card {
                 Subject::Set(set) => all.extend(scene.sets.get(*set).map_or(&[][..], |set| &set.nodes)),
                 Subject::Cells(cells) => all.extend(cells.iter().map(|(id, _)| id)),
                 Subject::Link(a, b) => all.extend([a, b]),
-                Subject::Messages(_) | Subject::Circle(..) | Subject::Lamp(_) => {}
+                Subject::Links(links) => links.iter().for_each(|(a, b)| all.extend([a, b])),
+                Subject::Messages(_)
+                | Subject::Timed(_)
+                | Subject::Chart(_)
+                | Subject::Circle(..)
+                | Subject::Lamp(_) => {}
             }
         }
         all.extend(&self.others);

@@ -11,7 +11,7 @@ use engine::sim::LossReason;
 use std::rc::Rc;
 
 /// A card with at most so many trails labels each of them.
-const REPEATS_MAX: usize = 4;
+const REPEATS_MAX: usize = 3;
 
 impl Traffic<'_> {
     /// Draws the trails. Gives their lines, and writes their labels on `notes`.

@@ -23,6 +23,12 @@ pub enum Subject {
     Cells(Vec<(NodeId, u64)>),
     /// A lamp, by its place in [`crate::session::Picture::lamps`].
     Lamp(usize),
+    /// Messages whose labels also say how long each takes from its sender to its receiver.
+    Timed(Vec<RecordId>),
+    /// Links, which are drawn although no message is on them.
+    Links(Vec<(NodeId, NodeId)>),
+    /// A line or a bar of the chart, by its place. The chart is then the card's main picture.
+    Chart(usize),
 }
 
 impl Subject {

@@ -16,8 +16,8 @@ use crate::seeds::share;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use engine::sim::Micros;
-use kit::board::{Board, Layout, Showing, Staging, joined};
-use kit::scene::{Glyph, Point};
+use kit::board::{Board, Card, Layout, Showing, Staging, joined};
+use kit::scene::{ChartPlot, Glyph, Point};
 use kit::session::Playable;
 use kit::session::{LogReader, ParamKind, Params, Session};
 use std::path::Path;
@@ -98,8 +98,17 @@ struct Shown {
 impl Shown {
     fn add_card(&mut self, entry: &Tested, run: &dyn Session, card: usize, id: &str) {
         let ((screen, size), lang) = (SCREENS[self.screen], self.lang);
-        // Beside the table, every screen has the stage of a phone.
-        let board = board(entry, run, Some(card), lang, if has_table(run) { SCREENS[1].1 } else { size });
+        // Beside the table or the chart, every screen has the stage of a phone.
+        let charted = Vec::from_iter(run.card(card, lang).iter().flat_map(Card::chart_pins).flatten());
+        let is_beside = has_table(run) || !charted.is_empty();
+        for place in charted {
+            let count = run.chart(lang).map_or(0, |chart| match chart.plot {
+                ChartPlot::Lines(lines) => lines.len(),
+                ChartPlot::Bars(bars) => bars.len(),
+            });
+            assert!(place < count, "{id} points at a line or bar that the chart lacks");
+        }
+        let board = board(entry, run, Some(card), lang, if is_beside { SCREENS[1].1 } else { size });
         let (title, html) = section(entry, lang, &format!("story.{id}"));
         let still = board.still(run.status().now);
         self.shots += &format!(
@@ -116,7 +125,7 @@ impl Shown {
             self.flaws.extend(found.map(placed));
             // A node that the card leaves out keeps its place.
             let places = board.figures.iter().map(|it| it.area).chain(board.drawing());
-            let size = places.reduce(joined).filter(|_| table.is_none()).map(|area| area.size.x * area.size.y);
+            let size = places.reduce(joined).filter(|_| !is_beside).map(|area| area.size.x * area.size.y);
             self.shares.extend(size.map(|size| size / SCREEN_AREAS[self.screen]));
         }
     }

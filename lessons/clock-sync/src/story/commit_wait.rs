@@ -15,9 +15,11 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("stamps", everybody_runs).pins(|seen| vec![seen.node(CLIENT), seen.nodes(&[S1, S2]), seen.node(TIME)]),
-    Card::new("unequal", |world, _| interval(world, S1).and(interval(world, S2)).is_some())
-        .act(synchronise_both)
-        .pins(|seen| vec![charted(seen, Chart::latest, S1), charted(seen, Chart::latest, S2)]),
+    Card::new("unequal", |world, _| interval(world, S1).and(interval(world, S2)).is_some()).act(synchronise_both).pins(
+        |seen| {
+            vec![seen.timed(seen.between(S1, TIME)), charted(seen, Chart::latest, S1), charted(seen, Chart::latest, S2)]
+        },
+    ),
     Card::new("stamped", |world, _| has_stamped_first(world))
         .act(write_twice)
         .pins(|seen| vec![seen.between(CLIENT, S1), seen.fact(S1, "stamp"), charted(seen, Chart::latest, S1)]),

@@ -19,18 +19,18 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("clocks", everybody_runs)
-        .pins(|seen| vec![seen.fact(TIME, "clock"), seen.fact(S1, "clock"), seen.at_end(Chart::true_time())]),
+        .pins(|seen| vec![seen.fact(TIME, "clock"), seen.fact(S1, "clock"), charted(seen, Chart::estimate, S1)]),
     Card::new("behind", |world, _| is_set_back(world))
         .act(|world| (!is_set_back(world)).then(|| Input::node(S1, NodeFault::Skew(-BEHIND_US))))
         .pins(|seen| vec![charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
     Card::new("asked", on_note!(Note::Answered { .. }))
         .act(|world| delay(world, TIME, S1, 70).or_else(|| synchronise(world, S1)))
-        .pins(|seen| vec![seen.between(S1, TIME), seen.between(TIME, S1)]),
+        .pins(|seen| vec![seen.timed(seen.between(S1, TIME)), seen.timed(seen.between(TIME, S1))]),
     Card::new("corrected", on_note!(Note::Synchronised { .. }))
-        .pins(|seen| vec![seen.between(TIME, S1), seen.fact(S1, "offset"), charted(seen, Chart::estimate, S1)]),
-    Card::new("zero", on_note!(Note::Synchronised { .. }))
-        .act(|world| synchronise(world, S1))
-        .pins(|seen| vec![seen.between(TIME, S1), seen.fact(S1, "offset"), charted(seen, Chart::estimate, S1)]),
+        .pins(|seen| vec![seen.fact(S1, "trip"), seen.fact(S1, "clock"), seen.timed(seen.between(TIME, S1))]),
+    Card::new("zero", on_note!(Note::Synchronised { .. })).act(|world| synchronise(world, S1)).pins(|seen| {
+        vec![seen.timed(seen.messages(|_| true)), seen.fact(S1, "offset"), charted(seen, Chart::estimate, S1)]
+    }),
     Card::new("interval", on_note!(Note::Read { .. }))
         .act(|_| Some(ask(S1, &Request::Read)))
         .pins(|seen| vec![charted(seen, Chart::earliest, S1), charted(seen, Chart::latest, S1), seen.fact(S1, "bound")])

@@ -1,7 +1,6 @@
 //! A figure on the page. It has its room from the start, and its stage is drawn when it comes near.
 
 use super::printing;
-use crate::scene::ChartPlot;
 use crate::ui::inspector::chart::ChartView;
 use crate::ui::inspector::logs::{LogsPanel, Setting};
 use crate::ui::model::reading::Figure;
@@ -34,10 +33,7 @@ pub fn Drawing(Props { figure }: &Props) -> Html {
                 ~style={format!("--width:{width};--height:{height}")} />
             if let Some((chart, window)) = figure.chart.clone() {
                 <div class="reader__chart">
-                    if matches!(chart.plot, ChartPlot::Lines(_)) {
-                        <p><span>{ window.from.to_string() }</span><span>{ (window.from + window.span).to_string() }</span></p>
-                    }
-                    <div class="chart"><ChartView chart={move |_| Some(chart.clone())} {window} revision=0 /></div>
+                    <div class="chart"><ChartView chart={move |_| Some(chart.clone())} {window} revision=0 pins={figure.chart_pins.clone()} /></div>
                 </div>
             }
             if let Some(logs) = &figure.logs {

@@ -38,6 +38,8 @@ pub struct Figure {
     /// Its visible facts, for a screen reader.
     pub words: String,
     pub chart: Option<(Chart, Stretch)>,
+    /// See [`Card::chart_pins`].
+    pub chart_pins: Vec<Option<usize>>,
     pub logs: Option<Logs>,
 }
 
@@ -65,6 +67,7 @@ impl Column<'_> {
             size: Point { x: area.size.x * zoom, y: area.size.y * zoom },
             words: self.spoken(&board),
             chart: run.chart_in(stretch, self.lang).map(|chart| (chart, stretch)),
+            chart_pins: staging.card.as_ref().map_or_else(Vec::new, Card::chart_pins),
             logs: self.logs(run, staging),
         }
     }

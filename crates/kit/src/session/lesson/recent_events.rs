@@ -3,8 +3,8 @@
 use crate::scene::Subject;
 use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
 
-/// The most messages that one sentence points at.
-const TRAILS_MAX: usize = 8;
+/// The most messages that one sentence points at: those of five nodes that all tell one another.
+const TRAILS_MAX: usize = 20;
 
 /// A message that was on its way since the last card.
 #[non_exhaustive]
@@ -57,6 +57,25 @@ impl<P: Protocol> Seen<'_, P> {
     /// The same fact of several nodes, at the card.
     pub fn facts(&self, ids: &[NodeId], name: &'static str) -> Option<Subject> {
         self.at_end(Subject::Facts(ids.to_vec(), name))
+    }
+
+    /// The links from each of some nodes to each of others, at the card.
+    pub fn links(&self, from: &[NodeId], to: &[NodeId]) -> Option<Subject> {
+        let pairs = from.iter().flat_map(|a| to.iter().map(move |b| (*a, *b)));
+        self.at_end(Subject::Links(pairs.collect()))
+    }
+
+    /// A line or a bar of the chart. The chart is large on the way to the card too, and the sentence appears at it.
+    pub fn chart(&self, place: usize) -> Option<Subject> {
+        Some(Subject::Chart(place))
+    }
+
+    /// The same messages, each with the time that it takes.
+    pub fn timed(&self, messages: Option<Subject>) -> Option<Subject> {
+        match messages? {
+            Subject::Messages(sent) => Some(Subject::Timed(sent)),
+            other => Some(other),
+        }
     }
 
     /// The latest message from one node to another.

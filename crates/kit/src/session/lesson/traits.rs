@@ -117,6 +117,10 @@ pub trait Picture: Lesson {
     /// zone of the form [`crate::scene::Form::History`].
     const HISTORY: Option<ReadHistory<Self::P>> = None;
 
+    /// Whether the lesson itself shows how far off each clock is. A node then gets no sign for the offset of its
+    /// hardware clock, which would contradict a clock that the protocol has corrected.
+    const SHOWS_CLOCKS: bool = false;
+
     /// The node positions, one per node. The stage stretches them for nodes that are in no zone. The default
     /// is a ring, which is enough for a lesson whose zones hold all its nodes.
     fn places(params: &Params) -> Vec<Place> {

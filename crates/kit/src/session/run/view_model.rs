@@ -5,9 +5,10 @@ use super::link::queries;
 use crate::board::{Card, Ending, Partition, Plate, Side, Staging, Trail, sides};
 use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Site, Subject, Vital, groups};
 use crate::session::api::session::Session;
+use crate::session::view::fault_labels::short;
 use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{Head, Plain};
-use engine::i18n::Lang;
+use engine::i18n::{Lang, say};
 use engine::sim::{Input, MessageId, Micros, NodeId, RecordId};
 
 /// The most records that are looked through for a card or a strip, the latest first.
@@ -63,11 +64,11 @@ impl AnyRun {
             Err(_) => self.sending_of_lost(id),
         };
         let is_few = scene.messages.len() <= CAPSULES_MAX;
-        let has_trail = |id| card.iter().flat_map(|card| &card.trails).any(|trail| trail.id == id);
+        let trail = |id| card.iter().flat_map(|card| &card.trails).find(|trail| trail.id == id);
         let (mut capsules, mut periodic) = (Vec::new(), Vec::new());
         for id in scene.messages.iter().map(|message| message.id) {
-            let sent = (is_few || has_trail(id)).then(|| sent(id)).flatten();
-            capsules.push(sent.and_then(|sent| self.trace().capsule(sent, lang)));
+            let sent = (is_few || trail(id).is_some()).then(|| sent(id)).flatten();
+            capsules.push(trail(id).map_or_else(|| self.trace().capsule(sent?, lang), |trail| trail.capsule.clone()));
             periodic.extend(sent.filter(|sent| self.is_periodic(*sent, id)).map(|_| id));
         }
         let (zones, here) = ((self.facts.zones)(&self.params, lang), self.state.at.records);
@@ -107,8 +108,14 @@ impl AnyRun {
         let passages = self.passages(first);
         let is_reached = at.story.len() > index;
         let pins = self.state.world.pins(index, trace, (first, at.records), &passages, is_reached);
-        let mut card = Card { is_reached, pins, ..Card::default() };
-        let mut followed: Vec<RecordId> = Vec::new();
+        let mut card = Card { is_reached, is_first: index == 0, pins, ..Card::default() };
+        let (mut followed, mut timed) = (Vec::<RecordId>::new(), Vec::<RecordId>::new());
+        for pin in card.pins.iter_mut().flatten() {
+            if let Subject::Timed(sent) = pin {
+                timed.extend(&*sent);
+                *pin = Subject::Messages(core::mem::take(sent));
+            }
+        }
         for pin in card.pins.iter().flatten().take(card.told()) {
             if let Subject::Messages(sent) = pin {
                 followed.extend(sent);
@@ -129,11 +136,26 @@ impl AnyRun {
             }
             if let (true, Some(glyph)) = (followed.contains(&passage.sent), trace.glyph(passage.sent)) {
                 let Passage { sent, id, from, to, ending, .. } = *passage;
-                let capsule = trace.capsule(sent, lang);
+                let mut capsule = trace.capsule(sent, lang);
+                if let (Some(capsule), true) = (&mut capsule, timed.contains(&sent))
+                    && let Some(span) = self.duration(passage)
+                {
+                    capsule.verb += &say!(lang, " (takes {})", "（耗时 {}）", short(span));
+                }
                 card.trails.push(Trail { sent, id, from, to, glyph, capsule, ending });
             }
         }
         card
+    }
+
+    /// How long a message took to arrive, or will take unless something happens to it.
+    fn duration(&self, passage: &Passage) -> Option<Micros> {
+        let end = match passage.ending {
+            Ending::Arrived => passage.until,
+            Ending::Flying => self.state.world.flights().iter().find(|it| it.id == passage.id)?.leg.until_at,
+            Ending::Lost(..) => return None,
+        };
+        Some(end - self.trace().head(passage.sent)?.at)
     }
 
     /// The sides of the partition on a stage, if its servers are parted. A client that no cut touches is drawn on one side

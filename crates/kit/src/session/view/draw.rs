@@ -84,7 +84,7 @@ impl Draw<'_> {
             Power::Down(_) => Vital::Down,
         };
         let name = self.world.name(id);
-        let signs = fault_labels(&slot, self.now, self.world.lying(self.lang), self.lang);
+        let signs = fault_labels(&slot, self.now, self.world, self.lang);
         let down = match (vital, self.lang) {
             (Vital::Down, Lang::En) => "down",
             (Vital::Down, Lang::Zh) => "已宕机",

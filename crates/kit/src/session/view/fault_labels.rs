@@ -1,6 +1,7 @@
 //! Short stage labels for a node's faults other than being down.
 
 use crate::scene::decimal;
+use crate::session::world::monitored::MonitoredWorld;
 use crate::session::world::world_view::Condition;
 use engine::i18n::{Lang, Text};
 use engine::sim::{Micros, Power, Writes};
@@ -13,13 +14,13 @@ static CLOCK: Text = Text::new("clock", "时钟");
 static CLOCK_RATE: Text = Text::new("clock rate", "钟速");
 
 /// The signs of a node at the time `now`, one for each fault.
-pub(crate) fn fault_labels(slot: &Condition, now: Micros, lying: &str, lang: Lang) -> Vec<String> {
+pub(crate) fn fault_labels(slot: &Condition, now: Micros, world: &dyn MonitoredWorld, lang: Lang) -> Vec<String> {
     let mut signs = Vec::new();
     if matches!(slot.power, Power::Paused(_)) {
         signs.push(PAUSED.get(lang).to_owned());
     }
     if slot.lie.0 != 0 {
-        signs.push(lying.to_owned());
+        signs.push(world.lying(lang).to_owned());
     }
     match &slot.writes {
         Writes::Durable => {}
@@ -35,7 +36,7 @@ pub(crate) fn fault_labels(slot: &Condition, now: Micros, lying: &str, lang: Lan
         let percent = decimal(f64::from(drift_ppm) / 10_000.0, 4);
         let plus = if drift_ppm > 0 { "+" } else { "" };
         signs.push(format!("{} {plus}{percent}%", CLOCK_RATE.get(lang)));
-    } else if offset_us.unsigned_abs() >= 1_000 {
+    } else if offset_us.unsigned_abs() >= 1_000 && !world.shows_clocks() {
         let sign = if offset_us < 0 { "−" } else { "+" };
         let off = short(Micros(offset_us.unsigned_abs()));
         signs.push(format!("{} {sign}{off}", CLOCK.get(lang)));

@@ -100,6 +100,7 @@ pub(crate) trait WorldView {
     fn facts(&self, id: NodeId, lang: Lang) -> Option<Vec<Fact>>;
     fn outcome(&self, card: &str, lang: Lang) -> String;
     fn lying(&self, lang: Lang) -> &'static str;
+    fn shows_clocks(&self) -> bool;
     fn inspect(&self, id: NodeId, lang: Lang) -> NodeView;
     fn sets(&self, lang: Lang) -> Vec<SceneSet>;
     fn sites(&self, lang: Lang) -> Vec<Site>;
@@ -265,6 +266,10 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn lying(&self, lang: Lang) -> &'static str {
         L::lying(lang)
+    }
+
+    fn shows_clocks(&self) -> bool {
+        L::SHOWS_CLOCKS
     }
 
     fn outcome(&self, card: &str, lang: Lang) -> String {
