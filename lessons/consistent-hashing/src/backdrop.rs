@@ -46,6 +46,11 @@ fn drawn(world: &World<Ch>) -> Vec<Key> {
     [STORY_KEY].into_iter().chain(others).collect()
 }
 
+/// The story's key with its name, for a card to point at.
+pub fn story_key() -> Subject {
+    Subject::Circle(on_circle(CENTRE, DOTS_AT - 9.0, turns(key_hash(&STORY_KEY.to_string()))), 20.0)
+}
+
 /// Whether a replica is passing on a write of the story's key.
 fn is_copying(world: &World<Ch>) -> bool {
     let nodes = world.ids().filter_map(|id| world.node(id)?.storage());

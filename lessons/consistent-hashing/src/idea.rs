@@ -133,7 +133,7 @@ pub fn shares(world: &World<Ch>) -> Vec<(NodeId, u32)> {
 
 /// A node's point with its name, for a card to point at.
 pub fn point_of(config: &Ch, id: NodeId) -> Subject {
-    Subject::Circle(on_circle(CENTRE, 153.0, point(config, id)), 27.0)
+    Subject::Circle(on_circle(CENTRE, 159.0, point(config, id)), 21.0)
 }
 
 /// Where the story's key sets out, for a card to point at.

@@ -60,7 +60,12 @@ pub fn zones(config: &Ch) -> Vec<Zone> {
         let members = ids.partition_point(|id| id.0 < config.members);
         let part = |places: Range<usize>| {
             let x = |place: usize| if ids.len() > 1 { place as f64 / (ids.len() - 1) as f64 } else { 0.5 };
-            let (from, to) = (x(places.start), x(places.end.saturating_sub(1)));
+            // With one copy, keys go from member to member: the spares stand between two, to leave room for an arrow.
+            let (from, to) = match (config.replicas, members, ids.len(), places.start) {
+                (1, 2, 4, 0) => (x(0), x(3)),
+                (1, 2, 4, _) => (x(1), x(2)),
+                _ => (x(places.start), x(places.end.saturating_sub(1))),
+            };
             let wide = Spot::new([0.54 + 0.46 * from, y, 0.54 + 0.46 * to, y], 124.0, 2);
             line(&ids[places], wide, Spot::new([from, y, to, y], 85.0, 1))
         };

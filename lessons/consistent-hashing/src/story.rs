@@ -85,10 +85,8 @@ fn latest_write(seen: &Seen<'_, Ch>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Message::Write { .. }))
 }
 
-/// One message stands for all of its kind: if possible, one whose arrow is long enough for its label.
-fn transfer(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    seen.message(|it| it.from == NodeId(1) && matches!(it.payload, Message::Transfer(..)))
-        .or_else(|| seen.carrying(|it| matches!(it, Message::Transfer(..))))
+fn transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
+    seen.all_carrying(|it| matches!(it, Message::Transfer(..)))
 }
 
 fn keys_and_members(seen: &Seen<'_, Ch>) -> Pins {

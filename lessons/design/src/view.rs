@@ -5,6 +5,7 @@ mod plates;
 mod zones;
 
 pub use chart::gauges;
+pub(crate) use chart::{SENT, SERVED};
 pub use plates::facts;
 
 use crate::DesignLesson as This;

@@ -3,7 +3,7 @@
 use crate::MapReduceLesson;
 use crate::job::{disk, final_lines, job, worker, wrong_lines};
 use crate::protocol::{COORDINATOR, Job, MapReduce, Running, STEPS, STORE, Task, Variant, Worker, line_of};
-use crate::words::{chip, colour, input, lines, number};
+use crate::words::{chip, colour, counts, input, lines, number};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
@@ -135,5 +135,12 @@ fn worker_facts(world: &World<MapReduce>, id: NodeId, lang: Lang, facts: &mut No
     facts.show_as(lang.pick("outputs of maps", "Map 的输出"), Fact::new("outputs", "", vec![outputs]).on_disk());
     if let Some(second) = tasks.next().or((!detail.is_empty()).then(|| vec![Piece::Words(detail)])) {
         facts.show(Fact::new("detail", "", second));
+    }
+    // A busy worker's plate is full, so there the latest output is seen only if a card points at it.
+    if let Some(output) = disk(world, id).outputs.last().filter(|_| maps.len() == 1 || worker.reduce.is_some()) {
+        let [first, second] = output.shares;
+        let words = counts([0, 1, 2].map(|word: usize| first[word] + second[word]), lang);
+        let words = if maps.len() == 1 { words } else { say!(lang, "{}: {words}", "{}：{words}", output.map + 1) };
+        facts.show(Fact::words("counts", "", words));
     }
 }

@@ -90,8 +90,7 @@ fn learner(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
 
 /// One message stands for all of its kind: if possible, that to an acceptor whose arrow crosses no plate.
 fn one_message(seen: &Seen<'_, Paxos>, is: &dyn Fn(&SeenMessage<'_, Paxos>) -> bool) -> Option<Subject> {
-    let paxos = seen.world.protocol();
-    let target = paxos.acceptors().nth(if paxos.mode == Mode::Multi { 1 } else { 2 });
+    let target = seen.world.protocol().acceptors().nth(1);
     seen.message(|it| is(it) && Some(it.to) == target).or_else(|| seen.message(is))
 }
 
@@ -106,6 +105,15 @@ fn promise(seen: &Seen<'_, Paxos>) -> Option<Subject> {
 fn accept(seen: &Seen<'_, Paxos>) -> Option<Subject> {
     let sender = proposer(seen);
     one_message(seen, &|it| matches!(it.payload, Message::Accept { .. }) && Some(it.from) == sender)
+}
+
+fn all_prepares(seen: &Seen<'_, Paxos>) -> Option<Subject> {
+    seen.all_carrying(|it| matches!(it, Message::Prepare { .. }))
+}
+
+fn all_accepts(seen: &Seen<'_, Paxos>) -> Option<Subject> {
+    let sender = proposer(seen);
+    seen.messages(|it| Some(it.from) == sender && matches!(it.payload, Message::Accept { .. }))
 }
 
 fn quorum(seen: &Seen<'_, Paxos>) -> Option<Subject> {

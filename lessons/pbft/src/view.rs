@@ -1,8 +1,8 @@
 //! The picture: the replicas with their votes, and the client.
 
 use crate::PbftLesson;
-use crate::protocol::{CLIENT, Client, Pbft, Timer, Value};
-use crate::replicas::{client, replica};
+use crate::protocol::{CLIENT, Client, Pbft, Timer, Value, required};
+use crate::replicas::{client, lies, replica};
 use crate::words::{chip, colour, short_lie};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
@@ -83,6 +83,10 @@ fn client_facts(client: &Client, lang: Lang, facts: &mut NodeFacts) {
         let replies = [Value::A, Value::B].map(|value| format!("{value:?}: {}", client.replies.count(value)));
         [row(lang.pick("replies", "答复数"), replies.join(", "), false)]
     });
+    if !client.has_asked {
+        let requests = [Value::A, Value::B].map(chip).map(|(words, tint)| Piece::Chip(words, tint));
+        facts.show(Fact::new("requests", lang.pick("has", "请求"), Vec::from(requests)));
+    }
 }
 
 fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
@@ -92,6 +96,7 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
     let (label, value) = match (replica.executed, replica.accepted, replica.prepared) {
         (Some(it), ..) => (lang.pick("executed", "已执行"), Some(it.value)),
         (_, Some(value), _) if replica.is_prepared() => (lang.pick("prepared", "已准备好"), Some(value)),
+        (_, Some(value), _) if is_primary && !lies(world, id) => (lang.pick("proposed", "已提议"), Some(value)),
         (_, Some(value), _) => (lang.pick("accepted", "已接受"), Some(value)),
         (_, None, Some(proof)) => (lang.pick("has proof for", "有证明"), Some(proof.value)),
         (_, None, None) => (lang.pick("accepted", "已接受"), None),
@@ -123,5 +128,28 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
             label,
             Fact::words("votes", label, say!(lang, "{count} of {needed}", "{count}/{needed}")).on_disk(),
         );
+        details(world, id, lang, facts);
     }
+}
+
+/// A plate has room for these only when a card points at them.
+fn details(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
+    let (pbft, replica) = (world.protocol(), replica(world, id));
+    let (primary, quorum) = (pbft.primary(replica.view), pbft.quorum());
+    if replica.is_prepared() {
+        let needed = quorum - 1;
+        let words = say!(lang, "{needed} of {needed}", "{needed}/{needed}");
+        facts.show(Fact::words("prepares", lang.pick("prepares", "准备票"), words).on_disk());
+    }
+    let received = required(&replica.changes).filter(|_| id == primary);
+    let proof = match received.or(replica.prepared.map(|it| it.value)) {
+        Some(value) => with_chip("proof", lang.pick("has proof for", "有证明"), value),
+        None => Fact::words("proof", lang.pick("proof", "证明"), lang.pick("none", "无")),
+    };
+    // The proposal and a backup's own prepare are a quorum of two.
+    let members = match quorum == 2 && id != primary && replica.is_prepared() {
+        true => format!("R{}+R{}", primary.0, id.0),
+        false => say!(lang, "any {quorum}", "{quorum} 个"),
+    };
+    facts.show(proof.on_disk()).show(Fact::words("quorum", lang.pick("quorum", "法定人数"), members));
 }

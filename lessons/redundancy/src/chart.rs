@@ -14,6 +14,24 @@ pub const SAMPLING: Sampling<Redundancy> = Sampling {
     read: |world| [count(world, is_sound).into(), (!is_available(world)).into(), 0],
 };
 
+/// The place of the outages among the lines.
+pub const OUTAGE: usize = 0;
+/// How many samples back the legend looks for an outage.
+const RECALLED: u64 = 150;
+
+/// Whether there is an outage, or how long a recent one lasted.
+fn outage(past: &Past<'_>, lang: Lang) -> String {
+    if past.here()[1] == 1 {
+        return say!(lang, "yes", "是");
+    }
+    let every = SAMPLING.every.0;
+    let earlier = (0..RECALLED).map(|back| past.at(past.now - Micros(back * every))[1]);
+    match earlier.skip_while(|out| *out == 0).position(|out| out == 0) {
+        Some(count) => say!(lang, "lasted {} s", "持续了 {} 秒", decimal(count as f64 * every as f64 / 1e6, 1)),
+        None => say!(lang, "no", "否"),
+    }
+}
+
 /// The percentage of answered requests that were served.
 pub fn served_percent(front: &Front) -> String {
     decimal(100.0 * f64::from(front.served) / f64::from(front.served + front.failed), 0)
@@ -45,10 +63,9 @@ pub fn chart(world: &Plant, past: &Past<'_>, lang: Lang) -> Chart {
     let points = |column: usize, top: f64| past.points(span, &|at| f64::from(past.at(at)[column]) / top);
     let line =
         |en, zh, value, tint, stroke, points| ChartLine { label: lang.pick(en, zh), value, tint, stroke, points };
-    let ([sound, outage, _], needed) = (past.here(), plant.needed);
+    let ([sound, ..], needed) = (past.here(), plant.needed);
     let top = f64::from(plant.modules) * 1.1;
     let level = f64::from(needed) / top;
-    let outage = if outage == 1 { say!(lang, "yes", "是") } else { say!(lang, "no", "否") };
     let title = title(world, lang);
     Chart {
         words: say!(
@@ -58,7 +75,7 @@ pub fn chart(world: &Plant, past: &Past<'_>, lang: Lang) -> Chart {
         ),
         title,
         plot: ChartPlot::Lines(vec![
-            line("outage", "中断", outage, BAD, Stroke::Filled, points(1, 1.0)),
+            line("outage", "中断", outage(past, lang), BAD, Stroke::Filled, points(1, 1.0)),
             line("needed", "需要", needed.to_string(), Tint::NEUTRAL, Stroke::Dashed, vec![(0.0, level), (1.0, level)]),
             line("sound modules", "完好模块", sound.to_string(), GOOD, Stroke::Plain, points(0, top)),
         ]),

@@ -90,7 +90,7 @@ pub fn draw(sketch: &mut Sketch, world: &Sim, lang: Lang) {
                 let (x, y) = (x.min(below).min(NOW - 130), lane.y.midpoint(next.y));
                 let name = lang.pick("recovery line", "恢复线");
                 sketch.text(x + 24, y - 11, Align::Start, name, CONTROL);
-                sketch.sight(Sight::Line, x, y, 8.0);
+                sketch.sight(Sight::Line, x + 126, y - 8, 0.0);
             }
         }
         states(sketch, lane, from, has_line, words);
@@ -161,9 +161,12 @@ fn states(sketch: &mut Sketch, lane: &Lane, id: usize, has_line: bool, words: Op
         if has_line && id > 0 && lane.line == Some(x) {
             // The recovery line passes through the place of the words.
             sketch.text(x - 5, y - 20, Align::End, &state.balance.to_string(), tint);
-        } else {
+        } else if !has_line || lane.line == Some(x) {
             let text = numbered(name, state.balance);
             sketch.text(x, y - 20, Align::Middle, text.trim_start(), tint);
+        } else if words.is_some() && lane.line < Some(x) {
+            // Once the line is found, only the balances on it matter.
+            sketch.text(x, y - 20, Align::Middle, name, tint);
         }
         if x != NOW {
             sketch.sight(Sight::Checkpoint(id), x, y, 12.0);
@@ -210,7 +213,7 @@ fn arrows(sketch: &mut Sketch, lanes: &[Lane], (from, to): (usize, usize), words
                 // Payments that cross have their words one above the other.
                 sketch.text(x, y + 7 * side, Align::Start, lang.pick(en, zh), tint);
             }
-            sketch.sight(Sight::Arrow(from, to), x2, y, 7.0);
+            sketch.sight(Sight::Arrow(from, to), x2 - 8, y - 5, 0.0);
         }
     }
 }

@@ -14,7 +14,10 @@ pub const SCRIPT: Script =
     Script::new("snapshots", track!("Snapshots", "快照", ["mode" = "snapshots"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("channels", everybody_runs).pins(|seen| vec![Some(of_all(seen, "balance")), seen.node(keeper(seen))]),
+    Card::new("channels", everybody_runs).pins(|seen| {
+        let all: Vec<NodeId> = seen.world.protocol().process_ids().collect();
+        vec![Some(of_all(seen, "balance")), seen.links(&all, &all), seen.node(keeper(seen))]
+    }),
     Card::new("record", |_, records| has!(records, Note::Recorded(_))).act(slow_channel).pins(|seen| {
         let begin = seen.carrying(|it| matches!(it, Message::Begin(..)));
         vec![begin.or(seen.node(keeper(seen))), seen.fact(P1, "recorded"), markers(seen, P1, None)]

@@ -2,7 +2,7 @@
 
 use super::{
     Card, HANDED_OVER, Script, all_members, changed_owners, client_asks, everything_answered, fill_when_idle,
-    is_known_to_all, keys_and_members, latest_write, member_ids, members_or_nobody, middle, moved_question, transfer,
+    is_known_to_all, keys_and_members, latest_write, member_ids, members_or_nobody, middle, moved_question, transfers,
     unsettled,
 };
 use crate::idea::{point_of, way_of_the_story};
@@ -28,6 +28,8 @@ pub const WALKS: Key = Key(4);
 /// The nodes that join, in order: one in the middle of the largest arc, and one that leaves another node almost
 /// nothing.
 const JOIN: [NodeId; 2] = [NodeId(4), NodeId(3)];
+/// The first members.
+const FIRST: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 const CARDS: &[Card] = &[
     Card::new("circle", |world, _| has_joined(world, 0)).pins(|seen| {
@@ -41,10 +43,11 @@ const CARDS: &[Card] = &[
     Card::new("places", everything_answered).act(fill_when_idle).skimmed().pins(keys_and_members),
     Card::new("newcomer", |world, _| has_joined(world, 1))
         .act(take_next)
-        .pins(|seen| vec![Some(point_of(seen.world.protocol(), JOIN[0])), transfer(seen), middle(seen)])
+        .pins(|seen| vec![Some(point_of(seen.world.protocol(), JOIN[0])), transfers(seen), seen.facts(&FIRST, "keys")])
         .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
     Card::new("uneven", |world, _| has_joined(world, 2)).act(take_next).pins(|seen| {
-        vec![Some(point_of(seen.world.protocol(), JOIN[1])), seen.nodes(&[NodeId(1), JOIN[1]]), middle(seen)]
+        let others = seen.nodes(&[FIRST[2], FIRST[0], JOIN[0]]);
+        vec![Some(point_of(seen.world.protocol(), JOIN[1])), seen.nodes(&[FIRST[1], JOIN[1]]), others]
     }),
 ];
 

@@ -2,8 +2,9 @@
 
 use super::{
     Card, HANDED_OVER, STORY_KEY, Script, all_members, changed_owners, client_asks, every_key_stored, keys_and_members,
-    latest_write, members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfer,
+    latest_write, member_ids, members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfers,
 };
+use crate::backdrop::story_key;
 use crate::outlook::has;
 use crate::properties::{ring_now, written};
 use crate::protocol::{Message, Note, Op, Reply, Request, node_label};
@@ -28,21 +29,23 @@ pub const SCRIPT: Script = Script::new(
 .fallback_pin(middle);
 
 const CARDS: &[Card] = &[
-    Card::new("ring", on_note!(Note::Commits(_)))
-        .pins(|seen| vec![all_members(seen), middle(seen), seen.facts(owner_and_copies(seen.world).0, "part")]),
+    Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
+        vec![all_members(seen), seen.at_end(story_key()), seen.facts(owner_and_copies(seen.world).0, "part")]
+    }),
     Card::new("write", is_passed_on)
         .act(|world| client_asks(world, Request::Do(Op::Put(STORY_KEY, 1))))
-        .pins(|seen| vec![latest_write(seen), store_of_a_copy(seen), seen.facts(key_replicas(seen.world), "part")]),
+        .pins(|seen| vec![latest_write(seen), stores(seen), seen.facts(key_replicas(seen.world), "part")]),
     Card::new("fill", every_key_stored).act(|world| client_asks(world, Request::Fill)).skimmed().pins(keys_and_members),
     Card::new("join", on_note!(Note::Proposes(_))).act(take_one_in).pins(|seen| {
         let prepare = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Prepare { .. }));
         vec![seen.node(newcomer(seen)), prepare, middle(seen)]
     }),
     Card::new("handover", on_note!(Note::TookOver(..)))
-        .pins(|seen| vec![transfer(seen), seen.fact(newcomer(seen), "missing")]),
+        .pins(|seen| vec![transfers(seen), seen.fact(newcomer(seen), "missing")]),
     Card::new("commit", on_note!(Note::Commits(_)))
         .pins(|seen| {
-            let ring = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Ring(_)));
+            let members = member_ids(seen);
+            let ring = seen.messages(|it| members.contains(&it.to) && matches!(it.payload, Message::Ring(_)));
             vec![seen.fact(newcomer(seen), "keys"), ring, middle(seen)]
         })
         .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
@@ -70,10 +73,8 @@ fn owner_and_copies(world: &World<Ch>) -> (&[NodeId], &[NodeId]) {
     replicas.split_at(replicas.len().min(1))
 }
 
-fn store_of_a_copy(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    let (owner, _) = owner_and_copies(seen.world);
-    seen.message(|it| !owner.contains(&it.to) && matches!(it.payload, Message::Store { .. }))
-        .or_else(|| seen.carrying(|it| matches!(it, Message::Store { .. })))
+fn stores(seen: &Seen<'_, Ch>) -> Option<Subject> {
+    seen.all_carrying(|it| matches!(it, Message::Store { .. }))
 }
 
 fn latest_read(seen: &Seen<'_, Ch>, is_lost: bool) -> Option<Subject> {

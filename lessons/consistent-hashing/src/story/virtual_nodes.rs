@@ -2,7 +2,7 @@
 
 use super::{
     Card, STORY_KEY, Script, all_members, client_asks, everything_answered, fill_when_idle, is_known_to_all,
-    member_ids, middle, read_the_key, tells_idea, unsettled,
+    member_ids, middle, read_the_key, tells_idea, transfers, unsettled,
 };
 use crate::backdrop::first_ring;
 use crate::idea::shares;
@@ -40,12 +40,12 @@ const CARDS: &[Card] = &[
     Card::new("luck", everything_answered)
         .act(fill_when_idle)
         .skimmed()
-        .pins(|seen| vec![seen.facts(&stayers(seen), "keys"), seen.fact(LEAVE[0], "keys")]),
+        .pins(|seen| vec![middle(seen), seen.facts(&[vec![LEAVE[0]], stayers(seen)].concat(), "keys")]),
     Card::new("leaving", on_note!(Note::Proposes(_)))
         .act(|world| take_out(world, LEAVE[0]))
         .pins(|seen| vec![seen.node(LEAVE[0]), middle(seen)]),
     Card::new("shared-out", all_have_their_keys)
-        .pins(|seen| vec![seen.node(LEAVE[0]), seen.facts(&stayers(seen), "gained")]),
+        .pins(|seen| vec![transfers(seen), seen.facts(&stayers(seen), "gained")]),
     Card::new("even-again", |world, _| has_left(world, 1))
         .pins(|seen| vec![seen.node(LEAVE[0]), middle(seen), all_members(seen)]),
     Card::new("three-left", |world, _| has_left(world, 2))

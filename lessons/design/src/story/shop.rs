@@ -6,6 +6,7 @@ use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::properties::confirms;
 use crate::protocol::{BALANCER, Message, Note, PRIMARY, PROVIDER, Request, Shop, USERS};
 use crate::setup::{BOUNDED, RETRYING};
+use crate::view::{SENT, SERVED};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
@@ -27,19 +28,24 @@ const BACKLOG: usize = 55;
 
 const CARDS: &[Card] = &[
     Card::new("shop", everybody_runs).pins(|seen| {
-        vec![seen.node(BALANCER), seen.nodes(&books::servers(seen.world)), seen.node(cache_or_primary(seen))]
+        vec![seen.node(BALANCER), seen.facts(&books::servers(seen.world), "workers"), seen.node(cache_or_primary(seen))]
     }),
     Card::new("order", |_, records| confirms(records).is_some()).act(order).pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Query(_))),
             seen.message(|it| it.to == PROVIDER),
-            seen.fact(USERS, "served"),
+            seen.all_carrying(|it| matches!(it, Message::Answer(_, true))),
         ]
     }),
     Card::new("crowd", |world, _| books::users(world).is_some_and(|users| users.ended >= 100))
         .act(open)
         .skimmed()
-        .pins(|seen| vec![seen.fact(USERS, "served"), cached(seen), seen.fact(PRIMARY, "queue")]),
+        .pins(|seen| {
+            let request = seen.message(|it| it.arrived && it.from == USERS);
+            let lookups = seen.messages(|it| it.arrived && matches!(it.payload, Message::Get(..)));
+            let at_end = |subject: Option<Subject>| seen.at_end(subject?);
+            vec![at_end(request), at_end(lookups).or(cached(seen)), seen.fact(PRIMARY, "queue")]
+        }),
     Card::new("no-cache", |world, _| books::waiting(world) >= BACKLOG)
         .act(crash_cache)
         .skimmed()
@@ -50,7 +56,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cached(seen), queues(seen), seen.node(USERS)]),
     Card::new("storm", |world, _| is_storm(world) && books::waiting(world) >= 600)
         .skimmed()
-        .pins(|seen| vec![cached(seen), queues(seen), seen.fact(USERS, "served")])
+        .pins(|seen| vec![seen.chart(SENT), queues(seen), seen.chart(SERVED)])
         .replay(given!["retries" = "off"], Micros::from_s(3), served_or_none),
 ];
 

@@ -14,8 +14,8 @@ pub const SAMPLING: Sampling<Shop> = Sampling { every: Micros::from_ms(250), rea
 const SHOWN: Micros = Micros::from_s(30);
 /// The least rate that reaches the top.
 const TOP_MIN: f64 = 60.0;
-const SENT: usize = 0;
-const SERVED: usize = 1;
+pub const SENT: usize = 0;
+pub const SERVED: usize = 1;
 
 fn read(world: &ShopWorld) -> Sample {
     books::users(world).map_or([0; 3], |users| [users.attempts, users.served, 0])

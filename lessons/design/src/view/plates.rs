@@ -2,7 +2,7 @@
 
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
-use crate::protocol::{Node, PRIMARY, Part, Server, Timer, USERS, WORKERS, Wait, is_order};
+use crate::protocol::{GAP, Node, PRIMARY, Part, RUSH_TIMES, Server, Timer, USERS, WORKERS, Wait, is_order};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
@@ -82,6 +82,12 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
         lang.pick("served lately", "近期得到服务")
     };
     facts.show_as("served", Fact::new("served", label, vec![served]));
+    let disk = books::disk(world, USERS);
+    if books::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open) {
+        let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
+        let rate = u64::from(times) * 1_000_000 / GAP.0;
+        facts.show(Fact::words("rate", lang.pick("new requests", "新请求"), say!(lang, "{rate}/s", "{rate} 个/秒")));
+    }
     facts.inspect(|| {
         let open = books::users(world).map_or(0, |users| users.open.len());
         [row("open", open.to_string(), false), row("confirmed", books::confirmed(world).count().to_string(), true)]

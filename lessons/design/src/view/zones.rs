@@ -1,4 +1,4 @@
-//! Where the parts stand: the users above, the servers in the middle, and the data below.
+//! Where the parts stand: the users first, the servers in the middle, and the data last.
 
 use crate::protocol::{BALANCER, Design, PRIMARY, PROVIDER, Part, Shop, USERS};
 use engine::sim::NodeId;
@@ -33,10 +33,17 @@ fn small(design: &Design, is_watched: bool) -> Vec<Zone> {
         _ => (0.0, 180.0, 84.0),
     };
     let data = design.nodes(|part| matches!(part, Part::Cache(_))).into_iter().chain([PRIMARY, PROVIDER]);
+    // On a wide stage, columns leave room for the labels of the story's arrows.
+    let column = |x, facts| Spot::new([x, 0.0, x, 1.0], 180.0, facts);
+    let [front, middle, back] = if servers.len() <= 2 && !is_watched {
+        [column(0.0, 2), column(0.5, 2), column(1.0, 1)]
+    } else {
+        [row(0.0, 0.5, 0.0, 200.0, 1), row(edge, 1.0 - edge, 0.5, wide_px, 2), row(0.0, 1.0, 1.0, 200.0, 1)]
+    };
     vec![
-        line([USERS, BALANCER], row(0.0, 0.5, 0.0, 200.0, 1), row(0.0, 1.0, 0.0, 140.0, 1)),
-        line(servers, row(edge, 1.0 - edge, 0.5, wide_px, 2), row(0.0, 1.0, 0.5, tall_px, 2)),
-        line(data, row(0.0, 1.0, 1.0, 200.0, 1), row(0.0, 1.0, 1.0, 114.0, 1)),
+        line([USERS, BALANCER], front, row(0.0, 1.0, 0.0, 140.0, 1)),
+        line(servers, middle, row(0.0, 1.0, 0.5, tall_px, 2)),
+        line(data, back, row(0.0, 1.0, 1.0, 114.0, 1)),
     ]
 }
 

@@ -1,6 +1,9 @@
 //! Probes find a crashed server, miss one that fails quickly, and condemn all when the database is down.
 
-use super::{A_WHILE, Card, S1, S2, SAMPLE, Script, b1, failures, instruct, of_servers, picks, share, shares, strikes};
+use super::{
+    A_WHILE, Card, S1, S2, SAMPLE, Script, b1, compared, failures, instruct, of_servers, others, picks, share, shares,
+    strikes,
+};
 use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer};
 use crate::protocol::{Ask, Backend, Balancer, Balancing, Check, Message, Note, Outcome, QUICK_ERROR};
@@ -27,7 +30,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(S3), seen.fact(S3, "open"), seen.fact(b1(seen), "rule")]),
     Card::new("down", |world, _| is_marked_down(world, S3))
         .skimmed()
-        .pins(|seen| vec![seen.fact(S3, "verdict"), all_but(seen, S3)]),
+        .pins(|seen| vec![seen.fact(S3, "verdict"), links_but(seen, S3)]),
     Card::new("back", on_note!(Note::Returned(S3)))
         .act(|world| is_down(world, S3).then(|| Input::node(S3, NodeFault::Restart)))
         .skimmed()
@@ -35,11 +38,11 @@ const CARDS: &[Card] = &[
     Card::new("favourite", |world, _| lies(world) && is_unguarded(world) && picks(world) >= SAMPLE)
         .act(mislead)
         .skimmed()
-        .pins(|seen| vec![seen.fact(S2, "probes"), result(seen, Outcome::Error), seen.fact(S2, "share")]),
+        .pins(|seen| vec![seen.fact(b1(seen), "checks"), result(seen, Outcome::Error), compared(seen, S2)]),
     Card::new("ejected", on_note!(Note::Ejected(S2, _)))
         .act(|world| instruct(world, Ask::Passive(true)))
         .skimmed()
-        .pins(|seen| vec![seen.fact(b1(seen), "checks"), seen.fact(S2, "verdict"), all_but(seen, S2)])
+        .pins(|seen| vec![seen.fact(b1(seen), "checks"), seen.fact(S2, "verdict"), links_but(seen, S2)])
         .replay(given!["variant" = "black-hole"], A_WHILE, failures),
     Card::new("outage", |world, _| is_running_out(world))
         .act(|world| instruct(world, Ask::Check(Check::Deep)).or_else(|| crash(world, world.protocol().database())))
@@ -64,8 +67,9 @@ fn probed(seen: &Seen<'_, Balancing>) -> NodeId {
     seen.world.protocol().server_ids().find(has_answered).unwrap_or(S1)
 }
 
-fn all_but(seen: &Seen<'_, Balancing>, one: NodeId) -> Option<Subject> {
-    seen.at_end(Subject::Nodes(seen.world.protocol().server_ids().filter(|id| *id != one).collect()))
+/// The links from the balancer to all other servers.
+fn links_but(seen: &Seen<'_, Balancing>, one: NodeId) -> Option<Subject> {
+    seen.links(&[b1(seen)], &others(seen, one))
 }
 
 /// The latest such result, or else the balancer, at the card.

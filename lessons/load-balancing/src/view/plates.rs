@@ -12,6 +12,8 @@ use kit::{NOBODY, number};
 const FEW: u16 = 6;
 /// How many of its latest choices a balancer shows.
 const CHOICES: usize = 5;
+/// Beside health checks, a share of fewer requests is left out: a chance 0% would look like a verdict.
+const PICKS_MIN: u32 = 50;
 
 /// The servers stand side by side under the balancer. A phone has half of them above it.
 pub fn zones(it: &Balancing, lang: Lang) -> Vec<Zone> {
@@ -104,7 +106,9 @@ fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
     facts.extend((servers <= ROOMY).then(|| Fact::words("open", label, open.to_string())));
     let total = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
     let share = format!("{}%", (it.picked * 100 + total / 2) / total.max(1));
-    facts.push(Fact::words("share", lang.pick("share", "份额"), share));
+    if total >= PICKS_MIN || world.protocol().settings.check == Check::Off {
+        facts.push(Fact::words("share", lang.pick("share", "份额"), share));
+    }
     let queue = match server.queue.len() {
         0 => Piece::Words(say!(lang, "empty", "空")),
         len if len >= world.protocol().queue.into() => Piece::Bad(say!(lang, "full", "已满")),

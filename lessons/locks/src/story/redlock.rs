@@ -34,7 +34,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![keys(seen), of_workers(seen, |node| node.phase == Phase::BackingOff, "has")]),
     Card::new("jump", jumped).act(jump).pins(|seen| vec![seen.node(SHARED), seen.node(first_worker(seen))]),
     Card::new("two", |world, records| two_believe(world, records).is_some()).pins(|seen| {
-        vec![taker(seen).map(|id| Subject::fact(id, "has")), seen.at_end(Subject::Set(0)), seen.node(SHARED)]
+        vec![taker(seen).and(seen.at_end(Subject::Set(1))), seen.at_end(Subject::Set(0)), seen.node(SHARED)]
     }),
     Card::new("lost", stale_write)
         .skimmed()

@@ -20,18 +20,14 @@ pub fn zones(locks: &Locks) -> Vec<Zone> {
     let (first, end) = (locks.servers + 1, locks.servers + 1 + locks.workers);
     let row = Spot::new([0.0, 1.0, 1.0, 1.0], 115.0, 2);
     if locks.mode == Mode::Redlock {
-        let servers = |ids, from, to, width| {
-            line(
-                ids,
-                Spot::new([from * 0.75, 0.02, to * 0.75, 0.02], 136.0, 1),
-                Spot::new([from, 0.02, to, 0.02], width, 1),
-            )
+        let servers = |ids, [left, right]: [f64; 2], from, to, width| {
+            line(ids, Spot::new([left, 0.02, right, 0.02], 136.0, 1), Spot::new([from, 0.02, to, 0.02], width, 1))
         };
         // The middle server needs room for the sign of its clock.
         return vec![
-            servers(0..2, 0.0, 0.23, 62.0),
-            servers(2..3, 0.5, 0.5, 84.0),
-            servers(3..5, 0.77, 1.0, 62.0),
+            servers(0..2, [0.0, 0.215], 0.0, 0.23, 62.0),
+            servers(2..3, [0.43, 0.43], 0.5, 0.5, 84.0),
+            servers(3..5, [0.645, 0.86], 0.77, 1.0, 62.0),
             line(5..6, Spot::new([1.0, 0.52, 1.0, 0.52], 200.0, 3), Spot::new([1.0, 0.48, 1.0, 0.48], 165.0, 3))
                 .aside(),
             line(first..end, Spot::new([0.0, 1.0, 0.7, 1.0], 200.0, 3), row),

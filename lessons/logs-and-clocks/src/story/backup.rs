@@ -23,7 +23,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![payment(seen), seen.node(collector(seen)), at_banks(seen, "money")]),
     Card::new("line", |world, _| has_line(world))
         .act(draw_line)
-        .pins(|seen| vec![line(seen), seen.fact(B1, "money"), seen.fact(B2, "money")]),
+        .pins(|seen| vec![line(seen), seen.fact(B1, "money"), money_of_others(seen)]),
     Card::new("late-clock", |world, _| is_behind(world))
         .act(set_back)
         .pins(|seen| vec![seen.fact(B2, "clock"), order(seen), line(seen)])
@@ -51,6 +51,10 @@ const LINE: u32 = 1;
 
 fn line(seen: &Seen<'_, Clocks>) -> Option<Subject> {
     place(seen, None)
+}
+
+fn money_of_others(seen: &Seen<'_, Clocks>) -> Option<Subject> {
+    seen.at_end(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "money"))
 }
 
 /// One question stands for all, which would cover the log.

@@ -18,7 +18,7 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("hybrid", |world, _| lists_receipt(world, Standing::Sound))
         .act(|world| pay(world, B1, B2))
-        .pins(|seen| vec![payment(seen), seen.fact(B2, "hybrid"), order(seen)]),
+        .pins(|seen| vec![seen.fact(B1, "hybrid"), seen.fact(B2, "hybrid"), order(seen)]),
     Card::new("ahead", |world, _| offset_us(world, B1) >= AHEAD_US / 2)
         .act(|world| set_ahead(world, AHEAD_US))
         .pins(|seen| vec![seen.fact(B1, "clock"), seen.fact(B2, "clock")]),

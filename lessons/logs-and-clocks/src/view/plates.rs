@@ -93,11 +93,11 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
         facts.extend(count.map(|count| Fact::words("cut", label, count.to_string())));
     } else if log.order == Order::Hybrid {
         let value = match clocks.hybrid {
-            Hybrid::FIRST => Piece::Words(NOBODY.to_owned()),
-            time => Piece::Chip(hybrid(time), STAMP),
+            Hybrid::FIRST => vec![Piece::Words(NOBODY.to_owned())],
+            time => vec![Piece::Words(time_of_day(time.time_us)), Piece::Chip(format!("+{}", time.count), STAMP)],
         };
         let label = lang.pick("hybrid", "混合");
-        facts.extend([clock, Fact::new("hybrid", label, vec![value])]);
+        facts.extend([clock, Fact::new("hybrid", label, value)]);
         if is_refusing(world, id, clock_us) {
             let why = Piece::Bad(say!(lang, "too far ahead", "时间超前太多"));
             let label = lang.pick("refused:", "拒收：");

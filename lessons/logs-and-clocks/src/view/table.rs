@@ -111,19 +111,24 @@ fn lines<'a>(disk: &Disk, all: &[(&'a Entry, Standing)], backed_up: Option<usize
     lines
 }
 
+/// The distance between lines. A short log with a backup is spread out, so that the cut stands out.
+fn pitch(lines: &[Line<'_>]) -> f64 {
+    let spread = LINE * f64::from(number(SHOWN)) / f64::from(number(lines.len()));
+    if lines.iter().any(Option::is_none) { spread.clamp(LINE, 2.0 * LINE) } else { LINE }
+}
+
 /// The middle of a line.
-fn height(row: usize) -> f64 {
-    LINE * (f64::from(number(row)) + 0.5)
+fn height(lines: &[Line<'_>], row: usize) -> f64 {
+    pitch(lines) * (f64::from(number(row)) + 0.5)
 }
 
 /// The place for a pin before an entry's line, or after that of the backup, so that neighbours both have room.
 pub fn place(disk: &Disk, backs_up: bool, entry: Option<(NodeId, u32)>) -> Option<Subject> {
     let (all, backed_up) = arranged(disk, backs_up);
-    let row = lines(disk, &all, backs_up.then_some(backed_up))
-        .iter()
-        .position(|line| line.map(|(_, it, _)| (it.bank, it.number)) == entry)?;
+    let lines = lines(disk, &all, backs_up.then_some(backed_up));
+    let row = lines.iter().position(|line| line.map(|(_, it, _)| (it.bank, it.number)) == entry)?;
     let x = if entry.is_some() { 17.0 } else { 376.0 };
-    let y = height(row) + 2.0;
+    let y = height(&lines, row) + 2.0;
     Some(Subject::Circle(Point { x, y }, 0.0))
 }
 
@@ -171,8 +176,9 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
     // The frame shows where the log is while it is short.
     let frame = outline(key_x - 6.0, AREA.at.y, 358.0, AREA.size.y, Tint::NEUTRAL);
     let mut marks = vec![frame];
-    for (row, line) in lines(disk, &all, backup.map(|_| backed_up)).iter().enumerate() {
-        let y = height(row);
+    let lines = lines(disk, &all, backup.map(|_| backed_up));
+    for (row, line) in lines.iter().enumerate() {
+        let y = height(&lines, row);
         let text = |x, text, tint| Mark::label((x, y + 5.6), Align::Start, text, tint);
         let bar = |y, high, tint| outline(key_x - 4.0, y, 354.0, high, tint);
         if let Some((place, entry, standing)) = *line {
@@ -188,7 +194,11 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
             }
         } else if let Some(backup) = backup {
             let tint = if backup.too_much() == 0 { COMPARED } else { WRONG };
-            marks.push(bar(y - LINE / 2.0 + 1.0, 1.0, tint));
+            let thickness = 2.0 + (pitch(&lines) - LINE) / 4.0;
+            let end = y - pitch(&lines) / 2.0 + thickness / 2.0;
+            let (at, size) = (Point { x: key_x - 4.0, y: end }, Point { x: 354.0, y: thickness });
+            marks.push(Mark::Bar(Bar { at, size, tint, filled: true }));
+            marks.extend((row > 0).then(|| bar(end / 2.0 + 0.5, end - 1.0, tint)));
             marks.push(text(key_x, sum(backup, lang), tint));
         }
     }

@@ -30,7 +30,8 @@ const CARDS: &[Card] = &[
     .act(start)
     .pins(|seen| vec![seen.facts(&workers(seen), "task"), seen.fact(W2, "detail")]),
     Card::new("mapped", |world, _| maps_done(world) == 3).skimmed().pins(|seen| {
-        vec![seen.facts(&workers(seen), "outputs"), seen.fact(COORDINATOR, "maps"), order(seen, Task::Reduce(0))]
+        let orders = seen.all_carrying(|it| matches!(it, Message::Run { task: Task::Reduce(_), .. }));
+        vec![seen.facts(&workers(seen), "counts"), seen.fact(COORDINATOR, "maps"), orders]
     }),
     Card::new("crash", |world, step| {
         is_down(world, W1) && noted(step, |_, note| matches!(note, Note::Fetched(_))) && has_two_shares(world)
@@ -43,7 +44,7 @@ const CARDS: &[Card] = &[
         .skimmed()
         .pins(|seen| {
             let counts = seen.message(|it| it.to == W3 && matches!(it.payload, Message::Counts { .. }));
-            vec![seen.fact(W2, "outputs"), counts, seen.fact(COORDINATOR, "words")]
+            vec![seen.facts(&[W2, W1], "counts"), counts, seen.fact(COORDINATOR, "words")]
         }),
     Card::new("files", |world, _| has_ended(world))
         .skimmed()

@@ -12,6 +12,11 @@ use kit::{given, inputs, question, told, track};
 pub const SCRIPT: Script =
     Script::new("budget", track!("An error budget", "错误预算", ["mode" = "budget"]), CARDS, questions);
 
+/// The place of the long window among the chart's lines.
+const LONG: usize = 1;
+/// The place of the short window.
+const SHORT: usize = 2;
+
 const CARDS: &[Card] = &[
     Card::new("spend", |world, _| {
         target(world, world.protocol().users()).is_some_and(|target| !target.samples.is_empty())
@@ -27,10 +32,10 @@ const CARDS: &[Card] = &[
     Card::new("repaired", |world, _| is_served(world))
         .act(heal)
         .skimmed()
-        .pins(|seen| vec![at_users(seen, "answers"), at_monitor(seen, "short"), at_monitor(seen, "long")]),
+        .pins(|seen| vec![at_users(seen, "answers"), seen.chart(SHORT), seen.chart(LONG)]),
     Card::new("reset", |world, _| is_all_well(world))
         .skimmed()
-        .pins(|seen| vec![at_monitor(seen, "short"), at_monitor(seen, "long"), on_duty(seen)])
+        .pins(|seen| vec![seen.chart(SHORT), seen.chart(LONG), on_duty(seen)])
         .replay(given!["variant" = "one-window"], Micros::ZERO, known_alert),
     Card::new("leak", |world, _| is_leaking(world))
         .act(leak)

@@ -1,6 +1,6 @@
 //! Two proposers outbid each other, until a random wait lets one through.
 
-use super::{Card, Script, Step, choices, chosen, chosen_values, proposed, proposer, quorum};
+use super::{Card, Script, Step, all_accepts, choices, chosen, chosen_values, proposed, proposer, quorum};
 use crate::PaxosLesson as This;
 use crate::protocol::{Ballot, Message, Note, Paxos, Phase, Proposer, Request};
 use crate::setup::is_duel;
@@ -41,7 +41,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("race", both_have_begun).act(begin).pins(|seen| {
         let wish = prepare_at_a1(seen).map(|_| Subject::fact(P1, "wish"));
-        vec![wish, seen.fact(A1, "promised"), seen.fact(P2, "step")]
+        vec![wish, seen.between(A1, P1), seen.fact(P2, "step")]
     }),
     Card::new("too-late", gives_up).pins(|seen| {
         let promised = Subject::Facts(seen.world.protocol().acceptors().collect(), "promised");
@@ -49,11 +49,8 @@ const CARDS: &[Card] = &[
     }),
     Card::new("overtaken", gives_up).pins(|seen| vec![prepare_at_a1(seen), refusal(seen), step_of(seen, loser(seen))]),
     Card::new("livelock", gives_up).pins(|seen| vec![refusal(seen), quorum(seen)]),
-    Card::new("pause", proposes_alone).pins(|seen| {
-        let sender = proposer(seen);
-        let accepts = seen.messages(|it| Some(it.from) == sender && matches!(it.payload, Message::Accept { .. }));
-        vec![waiting(seen.world).and_then(|id| seen.fact(id, "wait")), accepts]
-    }),
+    Card::new("pause", proposes_alone)
+        .pins(|seen| vec![waiting(seen.world).and_then(|id| seen.fact(id, "wait")), all_accepts(seen)]),
     Card::new("through", |world, _| chosen(world).is_some())
         .pins(|seen| vec![seen.message(|it| it.arrived && matches!(it.payload, Message::Accept { .. })), quorum(seen)]),
     Card::new("agree", |_, records| proposed(records) == Some(true))

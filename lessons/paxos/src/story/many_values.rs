@@ -1,7 +1,7 @@
 //! A stable leader chooses one command after another, and a successor takes over when it crashes.
 
 use super::{
-    Card, Script, Step, accept, choices, fact, learned, one_message, prepare, preparer, prepares, promise, proposer,
+    Card, Script, Step, all_accepts, all_prepares, choices, fact, learner, preparer, prepares, promise, proposer,
     quorum,
 };
 use crate::PaxosLesson as This;
@@ -32,18 +32,18 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("silence", everybody_runs).pins(silence_pins),
     Card::new("stand", prepares)
-        .pins(|seen| vec![preparer(seen).map(Subject::node), prepare(seen), fact(preparer(seen), "lead")]),
+        .pins(|seen| vec![preparer(seen).map(Subject::node), all_prepares(seen), fact(preparer(seen), "lead")]),
     Card::new("lead", on_note!(Note::BecameLeader { .. }))
         .pins(|seen| vec![quorum(seen), fact(new_leader(seen), "lead")]),
     Card::new("command", proposes_command).act(first_write).pins(|seen| {
         let request = seen.carrying(|it| matches!(it, Message::ClientRequest { .. }));
-        vec![request, accept(seen), fact(proposer(seen), "lead")]
+        vec![request, all_accepts(seen), fact(proposer(seen), "lead")]
     }),
     Card::new("settled", on_note!(Note::Learned { .. })).pins(|seen| {
         vec![
-            learned(seen, "log"),
+            fact(learner(seen), "log"),
             seen.carrying(|it| matches!(it, Message::ClientReply { .. })),
-            one_message(seen, &|it| matches!(it.payload, Message::Chosen { .. })),
+            seen.all_carrying(|it| matches!(it, Message::Chosen { .. })),
         ]
     }),
     Card::new("fall", leader_crashed).act(crash_role).pins(|seen| {

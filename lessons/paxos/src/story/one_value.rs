@@ -1,8 +1,8 @@
 //! A value is chosen in two phases, and a later proposer has to adopt it.
 
 use super::{
-    Card, Script, Step, accept, choices, chosen, chosen_values, fact, learned, learner, prepare, preparer, prepares,
-    promise, proposed, proposer, quorum,
+    Card, Script, Step, accept, all_accepts, all_prepares, choices, chosen, chosen_values, fact, learned, learner,
+    prepare, preparer, prepares, promise, proposed, proposer, quorum,
 };
 use crate::PaxosLesson as This;
 use crate::protocol::{Decree, Message, Note, Paxos, Request, Value};
@@ -32,20 +32,20 @@ const CARDS: &[Card] = &[
     }),
     Card::new("prepare", prepares)
         .act(first_proposal)
-        .pins(|seen| vec![fact(preparer(seen), "wish"), fact(preparer(seen), "step"), prepare(seen)]),
+        .pins(|seen| vec![fact(preparer(seen), "wish"), fact(preparer(seen), "step"), all_prepares(seen)]),
     Card::new("promise", on_note!(Note::Promised { .. })).pins(|seen| {
         let promiser = seen.noted(|note| matches!(note, Note::Promised { .. }));
         vec![promiser.map(Subject::node), fact(promiser, "promised"), seen.message(|it| Some(it.from) == promiser)]
     }),
     Card::new("accept", on_note!(Note::Proposed { .. }))
         // At the card, a promise would lie across the request.
-        .pins(|seen| vec![quorum(seen).or(promise(seen)), fact(proposer(seen), "step"), accept(seen)]),
+        .pins(|seen| vec![quorum(seen).or(promise(seen)), fact(proposer(seen), "step"), all_accepts(seen)]),
     Card::new("chosen", |world, _| chosen(world).is_some()).pins(|seen| {
         let voter = seen.noted(|note| matches!(note, Note::Accepted { .. }));
         let learners = seen.world.protocol().learners().collect();
         vec![fact(voter, "vote"), quorum(seen), seen.at_end(Subject::Facts(learners, "learned"))]
     }),
-    Card::new("learn", on_note!(Note::Learned { .. })).pins(|seen| vec![nearest_vote(seen), learned(seen, "learned")]),
+    Card::new("learn", on_note!(Note::Learned { .. })).pins(|seen| vec![counted_votes(seen), learned(seen, "learned")]),
     Card::new("rival", rival_prepares)
         .act(rival_proposal)
         .pins(|seen| vec![quorum(seen), fact(preparer(seen), "wish"), prepare(seen)]),
@@ -55,16 +55,9 @@ const CARDS: &[Card] = &[
         .replay(given!["variant" = "votes-ignored"], Micros::from_ms(60), chosen_values),
 ];
 
-/// The last acceptor stands nearest to the learner.
-fn nearest_vote(seen: &Seen<'_, Paxos>) -> Option<Subject> {
-    let receiver = learner(seen);
-    let vote = |id: NodeId| {
-        seen.message(|it| {
-            let is_vote = it.arrived && matches!(it.payload, Message::Accepted { .. });
-            is_vote && it.from == id && receiver.is_none_or(|to| to == it.to)
-        })
-    };
-    seen.world.protocol().acceptors().filter_map(vote).last()
+fn counted_votes(seen: &Seen<'_, Paxos>) -> Option<Subject> {
+    let receiver = learner(seen)?;
+    seen.messages(|it| it.to == receiver && it.arrived && matches!(it.payload, Message::Accepted { .. }))
 }
 
 fn report(seen: &Seen<'_, Paxos>) -> Option<Subject> {

@@ -29,7 +29,11 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
             line(&clients, at([0.0, if clients.len() > 1 { 0.0 } else { 1.0 }, 0.0, 1.0], 150.0, 1), tall).aside(),
         ];
     }
-    let (proposers, acceptors): (Vec<_>, Vec<_>) = (paxos.proposers().collect(), paxos.acceptors().collect());
+    let (mut proposers, acceptors): (Vec<_>, Vec<_>) = (paxos.proposers().collect(), paxos.acceptors().collect());
+    // Only from the middle can P1's arrows reach a long row of acceptors without passing behind a plate.
+    if proposers.len() == 2 && acceptors.len() > 3 {
+        proposers.reverse();
+    }
     let learners: Vec<NodeId> = paxos.learners().collect();
     let mut zones = match proposers.len() {
         ..=2 => vec![

@@ -19,7 +19,8 @@ pub const SCRIPT: Script =
         .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("choice", everybody_runs).pins(|seen| vec![seen.node(CLIENT), seen.node(R1), seen.nodes(&backups(seen))]),
+    Card::new("choice", everybody_runs)
+        .pins(|seen| vec![seen.fact(CLIENT, "requests"), seen.node(R1), seen.nodes(&backups(seen))]),
     Card::new("proposals", on_note!(Note::ProposedBoth))
         .act(|world| corrupt(world, TWO_PROPOSALS).or_else(|| send(world)))
         .pins(|seen| vec![seen.between(R1, R2), seen.messages(|it| it.from == R1 && it.to != R2), seen.node(R1)]),
@@ -27,21 +28,17 @@ const CARDS: &[Card] = &[
         has_arrived(world, |it| matches!(it, Message::Propose { .. } | Message::Prepare { .. }))
     })
     .pins(|seen| {
-        vec![seen.between(R2, last(seen.world)), seen.facts(&backups(seen)[1..], "request"), seen.fact(R2, "votes")]
+        let prepares = seen.all_carrying(|it| matches!(it, Message::Prepare { .. }));
+        vec![prepares, seen.facts(&backups(seen)[1..], "prepares"), seen.fact(R2, "votes")]
     }),
     Card::new("short", |world, _| world.in_flight().is_empty())
         .pins(|seen| vec![commit(seen), seen.facts(&backups(seen)[1..], "votes")]),
     Card::new("change", |world, _| has_proof(world) || has_changed_view(world))
-        .pins(|seen| vec![seen.fact(R2, "view"), proof_for_r2(seen)]),
+        .pins(|seen| vec![seen.facts(&backups(seen), "view"), proofs_for_r2(seen)]),
     Card::new("forced", |world, _| {
         replica(world, last(world)).view > 0 && replica(world, last(world)).accepted.is_some()
     })
-    .pins(|seen| {
-        vec![
-            seen.fact(R2, "request"),
-            seen.message(|it| it.to == last(seen.world) && matches!(it.payload, Message::NewView { .. })),
-        ]
-    }),
+    .pins(|seen| vec![seen.fact(R2, "proof"), seen.all_carrying(|it| matches!(it, Message::NewView { .. }))]),
     Card::new("agreed", |world, _| have_executed(world) && client(world).is_some_and(|it| it.result.is_some()))
         .pins(|seen| vec![seen.facts(&backups(seen), "request"), seen.fact(CLIENT, "result")])
         .replay(given!["votes" = "off"], Micros::ZERO, executions),
@@ -72,8 +69,8 @@ fn has_proof(world: &World<Pbft>) -> bool {
         && r2.changes.iter().any(|it| it.proof.is_some())
 }
 
-fn proof_for_r2(seen: &Seen<'_, Pbft>) -> Option<Subject> {
-    seen.message(|it| it.to == R2 && it.from != R1 && it.arrived && matches!(it.payload, Message::ViewChange { .. }))
+fn proofs_for_r2(seen: &Seen<'_, Pbft>) -> Option<Subject> {
+    seen.messages(|it| it.to == R2 && it.from != R1 && matches!(it.payload, Message::ViewChange { .. }))
 }
 
 fn have_executed(world: &World<Pbft>) -> bool {

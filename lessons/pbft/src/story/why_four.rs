@@ -15,18 +15,21 @@ pub const SCRIPT: Script =
         .fallback_pin(honest_ones);
 
 const CARDS: &[Card] = &[
-    Card::new("three", everybody_runs).pins(|seen| vec![seen.node(R1), seen.nodes(&[R2, R3])]),
+    Card::new("three", everybody_runs).pins(|seen| vec![seen.node(R1), seen.facts(&[R2, R3], "quorum")]),
     Card::new("faces", on_note!(Note::ProposedBoth))
         .act(|world| corrupt(world, VOTES_FOR_BOTH).or_else(|| send(world)))
         .pins(|seen| vec![proposal(seen, R2), proposal(seen, R3)]),
     Card::new("convinced", |world, _| [R2, R3].into_iter().all(|id| replica(world, id).is_prepared()))
-        .pins(|seen| vec![seen.fact(R2, "request"), seen.fact(R3, "request")]),
+        .pins(|seen| vec![seen.fact(R2, "quorum"), seen.fact(R3, "quorum")]),
     Card::new("split", |world, _| executed(world, R2).and(executed(world, R3)).is_some())
-        .pins(|seen| vec![seen.facts(&[R2, R3], "request"), seen.node(R1)])
+        .pins(|seen| {
+            let commits = seen.messages(|it| it.from == R1 && matches!(it.payload, Message::Commit { .. }));
+            vec![commits.or(seen.fact(R1, "votes")), seen.facts(&[R2, R3], "request"), seen.facts(&[R2, R3], "quorum")]
+        })
         .replay(given!["nodes" = 4], Micros::from_s(4), executions),
     Card::new("silence", |world, _| corrupt(world, SILENT).is_none())
         .act(|world| corrupt(world, SILENT))
-        .pins(|seen| vec![seen.nodes(&[R2, R3]), seen.node(R1)])
+        .pins(|seen| vec![seen.facts(&[R2, R3], "votes"), seen.fact(R1, "votes")])
         .replay(given!["all" = "on"], Micros::from_s(6), executions),
 ];
 

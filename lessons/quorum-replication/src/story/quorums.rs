@@ -29,7 +29,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("cut", |world, _| is_cut(world))
         .act(|world| (!is_cut(world)).then_some(Input::Cut(S1, S3)))
-        .pins(|seen| vec![seen.at_end(Subject::Link(S1, S3))]),
+        .pins(|seen| vec![seen.fact(S1, "state"), seen.node(S3)]),
     Card::new("write", |_, records| writes(records))
         .act(|world| asks(world, 0, Command::Put(1), None))
         .pins(|seen| vec![request(seen), to_s2(seen, |it| matches!(it, Message::Write { .. })), write_quorum(seen)]),

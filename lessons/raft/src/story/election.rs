@@ -1,6 +1,6 @@
 //! A leader is elected, commits a write, crashes and is replaced, and its successor is cut off.
 
-use super::parts::{C1, Pin, READ, S1, answer, client, heal, server, time_out};
+use super::parts::{C1, Pin, READ, S1, answer, client, heal, led_by, server, time_out};
 use super::{Card, Script, leaders, leads, several_lead};
 use crate::RaftLesson as This;
 use crate::outlook::Reach;
@@ -35,7 +35,9 @@ const CARDS: &[Card] = &[
         vec![
             candidate.map(Subject::node),
             fact_of(seen, candidate, "term"),
-            one(seen, candidate, 2, &|it| matches!(it.payload, Message::RequestVote(_))),
+            every(seen, candidate, 2, &|it| {
+                Some(it.from) == candidate && matches!(it.payload, Message::RequestVote(_))
+            }),
         ]
     }),
     Card::new("leader", somebody_wins).pins(leader_pins).replay(
@@ -46,9 +48,13 @@ const CARDS: &[Card] = &[
     Card::new("write", |world, records| leader_appends(world, records, usize::MAX)).act(first_write).pins(|seen| {
         let leader = seen.world.player(0);
         vec![
-            seen.message(|it| Some(it.to) == leader && matches!(it.payload, Message::ClientRequest { .. })),
+            seen.world
+                .protocol()
+                .client_ids()
+                .find(|id| client(seen.world, *id).is_some_and(|it| it.waiting.is_some()))
+                .map(|id| Subject::fact(id, "wish")),
             fact_of(seen, leader, "log"),
-            one(seen, leader, 2, &|it| is_append(it, leader)),
+            every(seen, leader, 2, &|it| is_append(it, leader)),
         ]
     }),
     Card::new("commit", all_know).pins(|seen| {
@@ -79,7 +85,7 @@ fn leader_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     let (leader, winner) = (seen.world.player(0), winner_or_candidate(seen));
     let has_voted = |id| leader.and_then(|leader| server(seen.world, leader)).is_some_and(|it| it.votes.contains(&id));
     vec![
-        one(seen, winner, 1, &|it| is_vote(it, winner)),
+        every(seen, winner, 1, &|it| is_vote(it, winner)),
         fact_of(seen, leader, "votes"),
         // A heartbeat to a voter would cover its vote.
         one(seen, leader, 2, &|it| is_append(it, leader) && !has_voted(it.to)),
@@ -128,6 +134,11 @@ fn winner_or_candidate(seen: &Seen<'_, Raft>) -> Option<NodeId> {
 fn one(seen: &Seen<'_, Raft>, from: Option<NodeId>, places: u16, is: &dyn Fn(&Sent<'_>) -> bool) -> Pin {
     let peer = NodeId((from?.0 + places) % seen.world.protocol().servers);
     seen.message(|it| is(it) && [it.from, it.to].contains(&peer)).or_else(|| seen.message(is))
+}
+
+/// All messages of a kind. The number is on the one that [`one`] chooses.
+fn every(seen: &Seen<'_, Raft>, from: Option<NodeId>, places: u16, is: &dyn Fn(&Sent<'_>) -> bool) -> Pin {
+    led_by(one(seen, from, places, is), seen.messages(is))
 }
 
 fn is_vote(it: &Sent<'_>, winner: Option<NodeId>) -> bool {

@@ -34,7 +34,7 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("eight-start", everybody_runs).pins(|seen| vec![cells(seen, &SERVERS, &[1]), seen.nodes(&[S1, S5])]),
+    Card::new("eight-start", everybody_runs).pins(|seen| vec![seen.nodes(&SERVERS), cells(seen, &[S1, S5], &[2])]),
     Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, 1))
         .act(|world| {
             stand(world, S2, 1)
@@ -77,7 +77,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cells(seen, &[S5], &[2]), cells(seen, &[S2, S3], &[2]), seen.fact(C1, "wish")]),
     Card::new("eight-rule", |world, _| is_served(world, C2, 2))
         .act(|world| request(world, (C2, 2), S5, READ))
-        .pins(|seen| vec![cells(seen, &[S2, S3, S4, S5], &[3]), cells(seen, &[S5], &[2, 3]), seen.node(C2)])
+        .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.node(C2)])
         .replay(given!["variant" = "commit-by-counting"], Micros::from_ms(10), confirmed_and_read),
 ];
 

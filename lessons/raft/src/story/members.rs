@@ -41,10 +41,12 @@ const CARDS: &[Card] = &[
                 .or_else(|| request(world, (C1, 1), S1, put(1)))
                 .or_else(|| request(world, (C1, 2), S1, put(2)))
         })
-        .pins(|seen| vec![down(seen, S5), elected(seen, S1), cells(seen, &[S2, S1, S3, S4], &[2, 3])]),
+        .pins(|seen| {
+            vec![down(seen, S5), elected(seen, S1).map(|_| Subject::Cells(vec![(S1, 1)])), cells(seen, &[S1], &[2, 3])]
+        }),
     Card::new("members-snapshot", |world, _| is_served(world, C1, 4))
         .act(|world| request(world, (C1, 3), S1, put(3)).or_else(|| request(world, (C1, 4), S1, put(4))))
-        .pins(|seen| vec![cells(seen, &[S2, S3, S4], &[4, 5]), cells(seen, &[S1], &[4])]),
+        .pins(|seen| vec![cells(seen, &[S3], &[4, 5]), cells(seen, &[S1], &[4])]),
     Card::new("members-fails", |world, _| world.node(S2).is_none() && world.node(S5).is_some())
         .act(|world| crash(world, S2).or_else(|| ensure_running(world, S5)))
         .pins(|seen| vec![down(seen, S2), cells(seen, &[S5], &[1])]),
@@ -55,7 +57,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cells(seen, &[S1], &[5]), cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]),
     Card::new("members-leave", |world, _| is_served(world, C1, 6))
         .act(|world| request(world, (C1, 6), S1, change(S2, false)))
-        .pins(|seen| vec![cells(seen, &[S3, S1, S4, S5], &[7]), seen.at_end(Subject::Set(0))]),
+        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.at_end(Subject::Set(0))]),
     Card::new("members-kept", |world, _| is_served(world, C1, 8))
         .act(|world| request(world, (C1, 7), S1, put(5)).or_else(|| request(world, (C1, 8), S1, put(6))))
         .pins(|seen| vec![cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),

@@ -195,6 +195,16 @@ pub fn border(seen: &Seen<'_, Raft>, a: NodeId, b: NodeId) -> Pin {
     seen.world.network().cut(a, b).map(|_| Subject::Link(a, b))
 }
 
+/// All these messages, with the sentence's number on the one that has most room for it.
+pub fn led_by(first: Pin, mut all: Pin) -> Pin {
+    if let (Some(Subject::Messages(first)), Some(Subject::Messages(all))) = (first, &mut all)
+        && let Some(place) = all.iter().position(|sent| first.contains(sent))
+    {
+        all.swap(0, place);
+    }
+    all
+}
+
 pub fn answer(seen: &Seen<'_, Raft>) -> Pin {
     seen.message(|it| matches!(it.payload, Message::ClientReply { .. }))
 }

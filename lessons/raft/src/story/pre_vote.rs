@@ -2,8 +2,8 @@
 
 use super::parts::{
     C1, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, border, down, elected, ensure_healed,
-    ensure_split, first_note, fix_delays, follows, has_cuts, has_role, heal, is_cast, is_cut, is_served, put, request,
-    requests, server, split, stand, time_out, time_out_if_armed,
+    ensure_split, first_note, fix_delays, follows, has_cuts, has_role, heal, is_cast, is_cut, is_served, led_by, put,
+    request, requests, server, split, stand, time_out, time_out_if_armed,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -30,11 +30,17 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("pre-start", everybody_runs).pins(|seen| vec![seen.fact(S5, "timer"), seen.facts(&SERVERS, "term")]),
+    Card::new("pre-start", everybody_runs).pins(|seen| vec![seen.fact(S5, "timer"), seen.nodes(&SERVERS)]),
     Card::new("pre-asks", stands_alone).act(|world| stand(world, S1, 1)).pins(|seen| {
         vec![
-            seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
-            pre_vote(seen, S1),
+            led_by(
+                seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
+                seen.all_carrying(|it| matches!(it, Message::PreVote(_))),
+            ),
+            led_by(
+                pre_vote(seen, S1),
+                seen.messages(|it| it.arrived && matches!(it.payload, Message::PreVoteReply(_))),
+            ),
             seen.fact(S1, "term"),
         ]
     }),
@@ -47,7 +53,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![border(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
     Card::new("pre-refused", is_refused)
         .act(|world| ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_polling(world))))
-        .pins(|seen| vec![seen.node(S5), pre_vote(seen, S5), seen.fact(S1, "term")]),
+        .pins(|seen| {
+            vec![
+                seen.node(S5),
+                led_by(pre_vote(seen, S5), seen.all_carrying(|it| matches!(it, Message::PreVoteReply(_)))),
+                seen.fact(S1, "term"),
+            ]
+        }),
     Card::new("pre-served", |world, _| is_served(world, C1, 2))
         .act(|world| request(world, (C1, 2), S1, put(2)))
         .pins(|seen| vec![answer(seen), seen.fact(S5, "log")])
@@ -122,7 +134,7 @@ fn is_refused(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     replies.count() >= 4
 }
 
-/// One answer stands for all. That of S3 has the longest free way.
+/// One of the answers. That of S3 has the longest free way.
 fn pre_vote(seen: &Seen<'_, Raft>, to: NodeId) -> Option<Subject> {
     let from = |id| seen.message(|it| (it.from, it.to) == (id, to) && matches!(it.payload, Message::PreVoteReply(_)));
     [S3, S2, S4, S5].into_iter().find_map(from)

@@ -32,7 +32,7 @@ const CARDS: &[Card] = &[
     Card::new("reads-start", everybody_runs).pins(|seen| vec![seen.nodes(&[C1, C2]), cells(seen, &SERVERS, &[1])]),
     Card::new("reads-written", |world, _| is_settled(world, 2))
         .act(|world| stand(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
-        .pins(|seen| vec![elected(seen, S1), cells(seen, &SERVERS, &[1]), cells(seen, &[S2, S1, S3, S4, S5], &[2])]),
+        .pins(|seen| vec![elected(seen, S1), cells(seen, &[S1], &[1]), cells(seen, &SERVERS, &[2])]),
     Card::new("reads-checked", |world, _| is_served(world, C1, 2)).act(|world| request(world, (C1, 2), S1, READ)).pins(
         |seen| {
             vec![question(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.facts(&[S2, S5], "leader"), answer(seen)]

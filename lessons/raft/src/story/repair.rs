@@ -50,7 +50,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![elected(seen, S3), cells(seen, &[S3, S4, S5], &[2]), cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-healed", |world, _| term_of(world, S1) == 2 && is_quiet(world))
         .act(|world| crash(world, S3).or_else(|| ensure_healed(world)))
-        .pins(|seen| vec![down(seen, S3), refusal(seen, S4), cells(seen, &[S1, S2], &[3])]),
+        .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), cells(seen, &[S1, S2], &[3])]),
     Card::new("repair-refused", |world, _| term_of(world, S1) == 3 && is_quiet(world))
         .act(|world| stand(world, S1, 3))
         .pins(|seen| vec![cells(seen, &[S1], &[3]), cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
@@ -59,10 +59,9 @@ const CARDS: &[Card] = &[
         .act(|world| stand(world, S4, 4))
         .pins(|seen| vec![elected(seen, S4), cells(seen, &[S5, S1, S2, S3], &[3])]),
     Card::new("repair-back", |world, _| server(world, S4).is_some_and(|it| it.next_index.starts_with(&[2, 2])))
-        .pins(|seen| vec![cells(seen, &[S4], &[2]), refusal(seen, S1), cells(seen, &[S1, S2], &[2])]),
-    Card::new("repair-done", |world, _| store(world, &SERVERS, 2, 2)).pins(|seen| {
-        vec![cells(seen, &[S1, S2], &[1]), cells(seen, &[S2, S1], &[2, 3]), seen.facts(&[C1, C2], "wish")]
-    }),
+        .pins(|seen| vec![cells(seen, &[S4], &[2]), refusals(seen, &[S1, S2]), cells(seen, &[S1, S2], &[2])]),
+    Card::new("repair-done", |world, _| store(world, &SERVERS, 2, 2))
+        .pins(|seen| vec![cells(seen, &[S4], &[2]), cells(seen, &[S1, S2], &[3]), seen.facts(&[C1, C2], "wish")]),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
@@ -90,9 +89,11 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     ]
 }
 
-fn refusal(seen: &Seen<'_, Raft>, from: NodeId) -> Option<Subject> {
-    seen.message(|it| match it.payload {
-        Message::AppendEntriesReply(reply) => it.from == from && !matches!(reply.result, AppendResult::Success { .. }),
+fn refusals(seen: &Seen<'_, Raft>, from: &[NodeId]) -> Option<Subject> {
+    seen.messages(|it| match it.payload {
+        Message::AppendEntriesReply(reply) => {
+            from.contains(&it.from) && !matches!(reply.result, AppendResult::Success { .. })
+        }
         _ => false,
     })
 }

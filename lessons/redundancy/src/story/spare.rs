@@ -5,6 +5,7 @@ use super::{
     results, serves_again, those,
 };
 use crate::RedundancyLesson as This;
+use crate::chart::OUTAGE;
 use crate::parts::{M1, M2, Plant, Step, count, front, front_time, is_active, lie, runs};
 use crate::protocol::{Cause, HOLLOW, Message, Note, Redundancy, Timer};
 use engine::i18n::Text;
@@ -35,7 +36,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![outage(seen), spare_facts(seen, "timer"), spare_facts(seen, "priority")]),
     Card::new("takeover", serves_again)
         .skimmed()
-        .pins(|seen| vec![active(seen), beat(seen), front_fact(seen, "service")])
+        .pins(|seen| vec![active(seen), beat(seen), seen.chart(OUTAGE)])
         .replay(given!["variant" = "never-promotes"], SPREAD, availability),
     Card::new("return", everybody_runs)
         .act(restart_somebody::<This>)

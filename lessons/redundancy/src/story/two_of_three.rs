@@ -5,6 +5,7 @@ use super::{
     late, results, running, serves_again, those, victim, yes_or_no,
 };
 use crate::RedundancyLesson as This;
+use crate::chart::OUTAGE;
 use crate::parts::{M1, Plant, can_serve, count, is_available, is_up, module, runs, stopped};
 use crate::protocol::{Ask, Cause, Job, Message, Note, Redundancy, State};
 use engine::i18n::{Lang, Text, say};
@@ -40,7 +41,7 @@ const CARDS: &[Card] = &[
     Card::new("again", |world, step| stopped(world) == 0 && is_served(step))
         .act(restart_somebody::<This>)
         .skimmed()
-        .pins(|seen| vec![all_back(seen), late(seen, success(seen)), front_fact(seen, "service")]),
+        .pins(|seen| vec![all_back(seen), late(seen, success(seen)), seen.chart(OUTAGE)]),
     Card::new("room", on_note!(Note::Halted(Cause::Room(_))))
         .act(trip)
         .skimmed()

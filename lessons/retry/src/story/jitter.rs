@@ -47,7 +47,7 @@ const CARDS: &[Card] = &[
         vec![seen.carrying(|it| matches!(it, Message::Call(call) if call.attempt > 1)), seen.fact(SERVICE, "charges")]
     }),
     Card::new("all-paid", all_done)
-        .pins(|seen| vec![seen.at_end(all_clients(seen)), seen.fact(SERVICE, "refused")])
+        .pins(|seen| vec![seen.fact(SERVICE, "charges"), seen.fact(SERVICE, "refused")])
         .replay(given!["jitter" = "none"], Micros::from_s(2), totals),
 ];
 

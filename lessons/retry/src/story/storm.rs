@@ -6,7 +6,8 @@ use crate::RetryLesson as This;
 use crate::outlook::runs;
 use crate::protocol::{Node, Note, Reply, Retry, SERVICE, Variant, Why};
 use crate::setup::{PARAMS, STORM};
-use crate::view::{chart::capacity, goodput, measured};
+use crate::view::chart::{CAPACITY, GOODPUT, OFFERED, QUEUE, capacity};
+use crate::view::{goodput, measured};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, Power, Record, What, World};
 use kit::scene::Subject;
@@ -21,14 +22,14 @@ pub const SCRIPT: Script =
         .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("load", is_warm).skimmed().pins(|seen| {
-        vec![Some(all_clients(seen)), Some(Subject::fact(SERVICE, "queue")), seen.fact(SERVICE, "goodput")]
-    }),
+    Card::new("load", is_warm)
+        .skimmed()
+        .pins(|seen| vec![seen.chart(OFFERED), seen.chart(CAPACITY), seen.chart(GOODPUT)]),
     Card::new("pause", service_paused)
         .act(|_| Some(Input::node(SERVICE, NodeFault::Pause)))
         .pins(|seen| vec![seen.node(SERVICE), budget_of_a_caller(seen)]),
     Card::new("many-retries", on_note!(Note::WillRetry { .. })).skimmed().pins(|seen| {
-        vec![Some(Subject::fact(SERVICE, "goodput")), budget_of(seen, |note| matches!(note, Note::WillRetry { .. }))]
+        vec![Some(Subject::fact(SERVICE, "queue")), budget_of(seen, |note| matches!(note, Note::WillRetry { .. }))]
     }),
     Card::new("budget", on_note!(Note::StoppedTrying { why: Why::Budget, .. })).skimmed().pins(|seen| {
         let spent = budget_of(seen, |note| matches!(note, Note::StoppedTrying { why: Why::Budget, .. }));
@@ -39,7 +40,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(SERVICE), seen.fact(SERVICE, "queue")]),
     Card::new("well-again", is_well)
         .skimmed()
-        .pins(|seen| vec![seen.fact(SERVICE, "queue"), seen.fact(SERVICE, "goodput")])
+        .pins(|seen| vec![seen.chart(OFFERED), seen.chart(QUEUE), seen.chart(GOODPUT)])
         .replay(given!["variant" = "no-budget"], Micros::ZERO, answers_and_queue),
 ];
 

@@ -22,6 +22,12 @@ const QUEUE_MIN: u32 = 50;
 /// How many seconds the State tab covers.
 const TOLD_S: u64 = 10;
 
+// The places of the lines in the chart.
+pub(crate) const QUEUE: usize = 0;
+pub(crate) const CAPACITY: usize = 1;
+pub(crate) const OFFERED: usize = 2;
+pub(crate) const GOODPUT: usize = 3;
+
 /// Calls that clients have sent, requests that the service has answered, and how many calls wait there.
 fn read(world: &World<Retry>) -> Sample {
     let mut sample = [0; 3];

@@ -111,11 +111,11 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
         }
         OPERATOR => {
             let count = slot.disk.log.len().to_string();
-            vec![Fact::words("reports", lang.pick("failures", "故障"), count).on_disk()]
+            vec![Fact::words("reports", lang.pick("reports", "报告"), count).on_disk()]
         }
         _ => match slot.node.as_ref().and_then(Node::client) {
             Some(client) if is_burst => vec![burst::client(client, lang)],
-            Some(client) if is_crowd => vec![budget(client, lang)],
+            Some(client) if is_crowd => vec![budget(world.protocol(), client, lang)],
             Some(client) => errand(world, (id, slot), client, lang),
             None => Vec::new(),
         },
@@ -200,13 +200,14 @@ fn load(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
 }
 
 /// What one of a crowd is doing, and whether it may retry.
-fn budget(client: &Client, lang: Lang) -> Fact {
+fn budget(retry: &Retry, client: &Client, lang: Lang) -> Fact {
+    let will_retry = say!(lang, "{} ms: will retry", "{} 毫秒：即将重试", retry.timeout.as_ms());
     let is_waiting = client.ops.iter().any(|op| op.stage == Stage::Waiting);
     let (label, value) = match &client.budget {
         Budget::Tokens(bucket) if !bucket.allows() => {
             (lang.pick("budget spent:", "预算用完："), lang.pick("no more retries", "不再重试"))
         }
-        _ if is_waiting => (lang.pick("timeout:", "超时："), lang.pick("will retry", "即将重试")),
+        _ if is_waiting => (lang.pick("timeout", "超时"), will_retry.as_str()),
         _ if client.ops.is_empty() => (lang.pick("idle", "空闲"), ""),
         _ => (lang.pick("waits for a reply", "等待回复"), ""),
     };

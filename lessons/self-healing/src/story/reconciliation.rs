@@ -22,9 +22,10 @@ const CARDS: &[Card] = &[
     Card::new("scaled", |world, _| store(world).wanted.replicas == 1 && is_reconciled(world))
         .act(|world| request(world, store(world).wanted.replicas != 1, STORE, Request::Scale(1)))
         .pins(|seen| vec![wanted(), planned(seen), stops(seen, SECOND)]),
-    Card::new("conflict", on_note!(Note::Rejected(R2)))
-        .act(|world| fault(world, R2, NodeFault::Resume))
-        .pins(|seen| vec![stale_proposal(seen), seen.fact(STORE, "plan")]),
+    Card::new("conflict", on_note!(Note::Rejected(R2))).act(|world| fault(world, R2, NodeFault::Resume)).pins(|seen| {
+        let rejection = seen.message(|it| it.to == R2 && matches!(it.payload, Message::Conflict));
+        vec![stale_proposal(seen), seen.fact(STORE, "plan"), rejection]
+    }),
     Card::new("frozen", |world, _| freeze(world).is_none()).act(freeze).pins(|seen| {
         vec![
             Some(Subject::Nodes(CACHES.to_vec())),

@@ -46,7 +46,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("newest", on_note!(Note::Found(..))).pins(|seen| {
         let c2 = second_client(seen.world);
-        vec![answers(seen, c2), seen.fact(c2, "stamp"), seen.at_end(Subject::Set(0))]
+        vec![seen.at_end(Subject::Set(1)), seen.fact(c2, "stamp"), seen.at_end(Subject::Set(0))]
     }),
     Card::new("write-back", |world, records| wrote_back(world, records).is_some() || has_read(world, records))
         .act(last_reads)

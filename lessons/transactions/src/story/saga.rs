@@ -49,7 +49,11 @@ const CARDS: &[Card] = &[
         .replay(given!["variant" = "undo-twice"], Micros::ZERO, money_lost),
     Card::new("settled", on_note!(Note::Wrote(_, State::Aborted))).pins(|seen| {
         let answer = latest(seen, |body| matches!(body, Body::Answer(_)));
-        vec![finally(seen, State::Undone, "log"), seen.at_end(MONEY), answer]
+        let confirmed = seen.message(|it| it.from == NodeId(1) && !it.lost && it.payload.body == Body::Undone);
+        let last = seen.message(|it| it.to == NodeId(0) && matches!(it.payload.body, Body::Undo(_)));
+        // With other settings, these banks may have nothing to undo.
+        let logs = || finally(seen, State::Undone, "log");
+        vec![confirmed.or_else(logs), last.or_else(logs), answer]
     }),
 ];
 

@@ -29,9 +29,11 @@ impl Staged for Byzantine {
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let shown = on_stage(world);
         let commands = shown.is_some_and(|(commander, _)| commander == id);
-        // Any general can command: until one does, there are no lieutenants either.
-        if shown.is_some() {
-            facts.crowned(commands).role(if commands {
+        // Any general can command. Until one has, it is the first, as in all stories.
+        let is_unbegun = world.slots().iter().all(|slot| slot.disk.byzantine.commanded == 0);
+        if shown.is_some() || is_unbegun {
+            let is_commander = if shown.is_some() { commands } else { id == NodeId(0) };
+            facts.crowned(is_commander).role(if is_commander {
                 lang.pick("commander", "司令官")
             } else {
                 lang.pick("lieutenant", "副官")

@@ -2,7 +2,7 @@
 
 use super::super::{Drawn, OPEN, Staged, Worded, World};
 use super::client;
-use super::view::counted;
+use super::view::{counted, is_just_read};
 use crate::protocol;
 use crate::protocol::quorum::{Client, Disk, Phase, Quorum, Tally, Timer, Version};
 use engine::i18n::{Lang, say};
@@ -65,6 +65,7 @@ impl Staged for Quorum {
         facts.tint(Tint::cycle(own.version)).timer(timer(Timer::Doubt)).role(match (own.intention, votes) {
             (Some(held), _) => say!(lang, "locked by {}", "被 {} 锁定", self.name(held.client)),
             (None, _) if is_old => say!(lang, "outdated", "已过时"),
+            (None, _) if is_just_read(self, world, id) => say!(lang, "read quorum", "读仲裁集合"),
             (None, 1) => say!(lang, "1 vote", "1 票"),
             (None, votes) => say!(lang, "{votes} votes", "{votes} 票"),
         });

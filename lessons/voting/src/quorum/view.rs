@@ -104,6 +104,14 @@ impl Drawn for Quorum {
     }
 }
 
+/// Whether a copy is in the read quorum of an update that nobody has agreed to yet.
+pub fn is_just_read(quorum: &Quorum, world: &World, id: NodeId) -> bool {
+    let is_asking = |waiting: &Waiting| matches!(waiting.phase, Phase::Asking { .. });
+    let mut clients = quorum.client_ids().filter_map(|id| client(world, id));
+    clients.any(|client| client.waiting.as_ref().is_some_and(is_asking) && client.learned.from.contains(&id))
+        && !is_past_reading(quorum, world)
+}
+
 /// Whether an update has left its read quorum behind: copies have begun to agree, or it has passed.
 fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
     let is_locked = |id| disk(world, id).is_some_and(|disk| disk.intention.is_some());

@@ -55,10 +55,15 @@ const CARDS: &[Card] = &[
         let quorums = sets(seen).iter().filter(|set| !set.nodes.is_empty()).count();
         vec![client_fact(seen, "votes"), seen.at_end(Subject::Set(quorums.saturating_sub(1)))]
     }),
-    Card::new("crash", crashed).act(crash).pins(|seen| vec![seen.nodes(&down(seen)), up(seen)]),
+    Card::new("crash", crashed).act(crash).pins(|seen| {
+        let votes_left = Subject::Set(sets(seen).len().saturating_sub(1));
+        vec![seen.nodes(&down(seen)), seen.nodes(&up(seen)), seen.at_end(votes_left)]
+    }),
     Card::new("pass-on", |world, records| somebody_is_down(world) && passed(records))
         .act(add)
-        .pins(|seen| vec![up(seen), client_fact(seen, "passed"), seen.facts(&down(seen), "copy")])
+        .pins(|seen| {
+            vec![seen.facts(&up(seen), "agreed"), client_fact(seen, "passed"), seen.facts(&down(seen), "copy")]
+        })
         .replay(given!["w" = 5], Micros::from_ms(500), updates_passed),
     Card::new("stale", |world, records| copies_differ(world) && matches!(replied(records), Some(Reply::Value(..))))
         .act(back_then_read)
@@ -83,8 +88,8 @@ fn down(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
     representatives(seen.world, true).collect()
 }
 
-fn up(seen: &Seen<'_, Voting>) -> Option<Subject> {
-    seen.at_end(Subject::Nodes(representatives(seen.world, false).collect()))
+fn up(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
+    representatives(seen.world, false).collect()
 }
 
 /// The read quorum, the write quorum and a remark, as far as there are any.

@@ -48,7 +48,8 @@ const CARDS: &[Card] = &[
     Card::new("third-traitor", |world, records| lies(world, G2) && lied::<false>(world, records))
         .act(third_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), seen.node(G2), sent(seen, G2, |to| to == G3)]),
-    Card::new("must-retreat", all_decided).pins(|seen| vec![seen.fact(G3, "order"), seen.node(G3), seen.node(G2)]),
+    Card::new("must-retreat", all_decided)
+        .pins(|seen| vec![seen.fact(G3, "order"), sent(seen, G2, |to| to == G3), seen.node(G3)]),
 ];
 
 fn tie_pins(seen: &Seen<'_, Voting>) -> Pins {
