@@ -33,8 +33,8 @@ tables! {
     import_unread: "The browser could not read this file. Choose it again. Nothing was changed.",
         "浏览器无法读取这个文件，请重新选择。原有内容没有变动。";
     forget: "Forget all…", "全部清除……";
-    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, and your name in this browser? Files that you exported are not affected, but they hold no designs or drafts.",
-        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度和你的姓名吗？已导出的文件不受影响，但其中不含设计和草稿。";
+    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, the story that you made, and your name in this browser? Files that you exported are not affected, but they hold no designs or drafts.",
+        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度、你自己编的故事和你的姓名吗？已导出的文件不受影响，但其中不含设计和草稿。";
     forget_yes: "Yes, forget everything", "确认清除";
     forget_no: "No, keep it", "取消";
     forgotten: "Everything has been forgotten.", "已全部清除。";
@@ -96,6 +96,14 @@ tables! {
     teach_present_lesson: "Lesson to present", "要演示的课";
     teach_withheld: "Because the solutions are hidden, the course leaves out the stories that give away one of its tasks: {0}. To keep one, tick it under its lesson above.",
         "因为隐藏了解答，会透露任务解法的讲解已从课程安排中去掉：{0}。如需保留，请在上面对应的课下勾选。";
+    teach_story: "Tell a story of your own", "讲你自己的故事";
+    teach_story_note: "Collect moments from any lessons, add your own sentences and questions, and present them or share them as one link.",
+        "从各课中收集片刻，配上你自己的文字和问题，然后演示，或用一个链接分享。";
+    teach_story_open: "My story", "我的故事";
+    teach_stories: "Stories of your own, which earn no marks", "你自己的故事（不计分）";
+    teach_story_kept: "as this browser has it now", "这个浏览器中现在的版本";
+    teach_story_link: "To add another story, paste its link", "要加入别的故事，请粘贴它的链接";
+    course_stories: "Stories by your teacher", "老师的故事";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";

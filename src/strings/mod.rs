@@ -17,6 +17,7 @@ mod play;
 mod progress;
 mod reading;
 mod storage;
+mod story;
 mod tray;
 pub(crate) mod values;
 
@@ -31,6 +32,7 @@ pub use play::PlayStrings;
 pub use progress::ProgressStrings;
 pub use reading::ReadingStrings;
 pub use storage::StorageStrings;
+pub use story::StoryStrings;
 pub use tray::TrayStrings;
 
 /// Declares a table of strings and its contents in each language.
@@ -77,7 +79,12 @@ mod tests {
             found.sort();
             found
         };
-        let all = page::TABLE.iter().chain(home::TABLE).chain(more::TABLE).chain(super::tray::TABLE);
+        let all = page::TABLE
+            .iter()
+            .chain(home::TABLE)
+            .chain(more::TABLE)
+            .chain(super::tray::TABLE)
+            .chain(super::story::TABLE);
         let all = all.chain(history::TABLE).chain(storage::TABLE).chain(super::play::TABLE).chain(actions::TABLE);
         for (name, en, zh) in
             all.chain(lab::TABLE).chain(diagrams::TABLE).chain(super::progress::TABLE).chain(super::reading::TABLE)

@@ -96,6 +96,7 @@ tables! {
     all_causes: "Every step on the way", "途中的每一步";
 
     // A lecture
+    add_to_story: "Add to my story", "加入我的故事";
     lecture_story: "Story {0} of {1}", "故事 {0} / {1}";
     lecture_playground: "playground", "试验场";
     lecture_over: "End of the lecture", "本堂课到此结束";

@@ -7,10 +7,11 @@ use super::browser::settings::{Prefs, Settings, use_prefs};
 use super::browser::site_url;
 use super::lesson_page::actions_chunk::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays, needs_links};
-use super::model::route::{DESIGN, LessonRoute, Page, Route, asks_designer, only_lang};
+use super::model::route::{DESIGN, LessonRoute, Page, Route, asks_designer, asks_my_story, only_lang};
 use super::pages::PageLoader;
 use super::pages::designer::DESIGNER_SLOT;
 use super::pages::home::HOME_SLOT;
+use super::pages::my_story::STORY_SLOT;
 use super::pages::workshop::WORKSHOP_SLOT;
 use super::site::map::page_name;
 use super::site::shell::Shell;
@@ -46,8 +47,11 @@ pub fn App() -> Html {
     });
     let page = match route {
         _ if detour.is_some() => Html::default(),
-        Route::Home => html! { <ChunkPage is_designer=false /> },
-        Route::Lesson(_) if asks_designer(&hash) => html! { <ChunkPage key="designer" is_designer=true /> },
+        Route::Home => html! { <ChunkPage chunk={Chunk::Home} /> },
+        Route::Lesson(_) if asks_designer(&hash) => {
+            html! { <ChunkPage key="designer" chunk={chunks::DESIGNER_CHUNK} /> }
+        }
+        Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={&*hash} chunk={chunks::STORY_CHUNK} /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each address is a run of its own, and so a page of its own.
             html! { <OneLesson key={&*hash} {route} /> }
@@ -62,22 +66,25 @@ pub fn App() -> Html {
 /// The properties of [`ChunkPage`].
 #[derive(PartialEq, Properties)]
 struct ChunkPageProps {
-    is_designer: bool,
+    chunk: Chunk,
 }
 
-/// The home page or *Design a system*, once it has loaded. They share a component, since each one enlarges the first load.
+/// The home page, *Design a system* or *My story*, once it has loaded. They share a component, since each one enlarges the first load.
 #[component]
 fn ChunkPage(props: &ChunkPageProps) -> Html {
     let lang = use_prefs().lang();
-    let coming = use_chunks(match props.is_designer {
-        true => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
-        false => &[Chunk::Home],
+    let coming = use_chunks(match props.chunk {
+        Chunk::Home => &[Chunk::Home],
+        chunks::STORY_CHUNK => &[chunks::STORY_CHUNK, Chunk::Actions, Chunk::Tools],
+        _ => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
     });
-    match (coming, DESIGNER_SLOT.get().filter(|_| props.is_designer), HOME_SLOT.get()) {
-        (None, Some(designer), _) => (designer.page)(),
-        (None, None, Some(home)) => (home.page)(lang),
-        (coming, ..) => html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> },
-    }
+    let page = match props.chunk {
+        _ if coming.is_some() => None,
+        Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
+        chunks::STORY_CHUNK => STORY_SLOT.get().map(|story| (story.page)()),
+        _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
+    };
+    page.unwrap_or_else(|| html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> })
 }
 
 /// The properties of [`OneLesson`].
@@ -174,6 +181,7 @@ fn title(route: &Route, settings: Settings) -> String {
             None if route.id == workshop::ID => name.to_owned(),
             None => format!("{} · {name}", strings.not_found_title),
         },
+        Route::NotFound if asks_my_story(&site_url::asked()) => format!("{} · {name}", strings.story),
         Route::NotFound => format!("{} · {name}", strings.not_found_title),
     }
 }

@@ -1,19 +1,21 @@
 //! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
 //! that no layer imports a later one.
 
-use super::browser::chunks::{CLASS_CHUNK, Chunk, DESIGNER_CHUNK, READING_CHUNK, WORKSHOP_CHUNK};
+use super::browser::chunks::{CLASS_CHUNK, Chunk, DESIGNER_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK};
 use super::browser::sheet::wear;
 use super::column;
 use super::column::reading::{DrawReading, READING, READING_SLOT};
 use super::column::story;
 use super::lab::{self, LabParts, PARTS, worker};
 use super::lesson_page::actions_chunk::{self, ACTIONS, Actions};
+use super::lesson_page::add_moment::ADDING_SLOT;
 use super::lesson_page::inside::{self, INSIDE, Inside};
 use super::lesson_page::overlay::{self, TOOLS, Tools};
 use super::lesson_page::panels_chunk::Panels;
 use super::pages::class::{self, CLASS, ClassParts};
 use super::pages::designer::{DESIGNER, DESIGNER_SLOT, DesignerParts};
 use super::pages::home::{self, HOME, Home};
+use super::pages::my_story::{STORY, STORY_SLOT, StoryParts};
 use super::pages::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use super::pages::{self, PAGES, Pages};
 use super::site::shell;
@@ -81,9 +83,15 @@ kit::chunk! {
     fn fetch_reading() -> &'static DrawReading { &READING }
 }
 
+kit::chunk! {
+    story;
+    /// *My story*.
+    fn fetch_story() -> &'static StoryParts { &STORY }
+}
+
 /// The chunks that [`load`] knows.
 #[cfg(not(feature = "split"))]
-pub const CHUNKS: [Chunk; 10] = [
+pub const CHUNKS: [Chunk; 11] = [
     Chunk::Lab,
     Chunk::Pages,
     Chunk::Actions,
@@ -94,6 +102,7 @@ pub const CHUNKS: [Chunk; 10] = [
     WORKSHOP_CHUNK,
     DESIGNER_CHUNK,
     READING_CHUNK,
+    STORY_CHUNK,
 ];
 
 /// Fetches a chunk, applies its styles and fills its slots.
@@ -109,6 +118,7 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
         WORKSHOP_CHUNK => fill_workshop(fetch_workshop().await?),
         DESIGNER_CHUNK => fill_designer(fetch_designer().await?),
         READING_CHUNK => READING_SLOT.fill(fetch_reading().await?),
+        STORY_CHUNK => fill_story(fetch_story().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
     }
     Ok(())
@@ -129,6 +139,7 @@ pub fn fill_all() {
         fill_workshop(&WORKSHOP);
         fill_designer(&DESIGNER);
         READING_SLOT.fill(&READING);
+        fill_story(&STORY);
     });
 }
 
@@ -177,6 +188,11 @@ fn fill_workshop(parts: &'static WorkshopParts) {
 fn fill_designer(parts: &'static DesignerParts) {
     DESIGNER_SLOT.fill(parts);
     worker::DESIGNING_SLOT.fill(&parts.work);
+}
+
+fn fill_story(parts: &'static StoryParts) {
+    STORY_SLOT.fill(parts);
+    ADDING_SLOT.fill(&parts.adding);
 }
 
 /// The lab, if loaded.

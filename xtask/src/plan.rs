@@ -33,6 +33,8 @@ pub const DESIGNER: &str = "designer";
 const DESIGN: &str = "design";
 /// The chunk of the tab *Reading*.
 const READING: &str = "reading";
+/// The chunk of *My story*.
+const STORY: &str = "story";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
 pub const ACTIONS: &str = "actions";
 /// The chunk of menus, dialogs, presenter mode and frames.
@@ -42,7 +44,7 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 10] = [HOME, ACTIONS, PANELS, READING, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
+const NO_LESSONS: [&str; 11] = [HOME, ACTIONS, PANELS, READING, STORY, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -99,7 +101,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
             others.remove(CLASS);
         }
         // These take a copy rather than move a piece to a chunk that other pages load.
-        let mut copiers = vec![WORKSHOP, DESIGNER, READING];
+        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
         // It takes a copy of what it shares.
         if others.remove(ACTIONS) {
@@ -189,6 +191,7 @@ fn wanted(chunk: &str) -> Vec<&str> {
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
         PANELS | TOOLS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [wanted(PANELS), vec![PANELS]].concat(),
+        STORY => [wanted(TOOLS), vec![TOOLS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
         COURSES => vec![SHARED, BASE, LINKS, PARTS, FACES, ANALYSIS],
         CLASS => [wanted(WORKSHOP), vec![WORKSHOP]].concat(),
@@ -202,9 +205,9 @@ fn wanted(chunk: &str) -> Vec<&str> {
 }
 
 /// Whether any lesson may need a chunk at any moment, so that it is kept for when there is no network.
-/// Lessons, the lab, the workshop and the designer are kept once they were opened.
+/// Lessons, the lab, the workshop, the designer and *My story* are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    is_reserved(chunk) && ![LAB, WORKSHOP, DESIGNER, ANALYSIS, COURSES].contains(&chunk)
+    is_reserved(chunk) && ![LAB, WORKSHOP, DESIGNER, STORY, ANALYSIS, COURSES].contains(&chunk)
 }
 
 /// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.

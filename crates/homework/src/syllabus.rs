@@ -2,7 +2,8 @@
 //!
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
-//! assignments to program, and `b=` the briefs. They stand before the course's own query, whose version comes last.
+//! assignments to program, `b=` the briefs, and `my=` the teacher's own stories.
+//! They stand before the course's own query, whose version comes last.
 
 use crate::briefs::{self, SetBrief};
 use crate::course::{Chosen, Course, Trouble};
@@ -34,6 +35,9 @@ pub struct Syllabus {
     /// They count only while it has their lesson.
     #[doc(hidden)]
     pub briefs: Vec<SetBrief>,
+    /// The teacher's own stories, each packed as in its link. They earn no marks.
+    #[doc(hidden)]
+    pub own_stories: Vec<String>,
 }
 
 impl Syllabus {
@@ -60,7 +64,16 @@ impl Syllabus {
         }
         let hides_solutions = value(query, "hide").is_some();
         let briefs = value(query, "b").map_or(Some(Vec::new()), briefs::read).ok_or(Trouble::Damaged)?;
-        Ok(Self { course, briefs, stories, key, hides_solutions, assignments: assignments.ok_or(Trouble::Damaged)? })
+        let own_stories = value(query, "my").map_or(Some(Vec::new()), read_packed).ok_or(Trouble::Damaged)?;
+        Ok(Self {
+            course,
+            briefs,
+            own_stories,
+            stories,
+            key,
+            hides_solutions,
+            assignments: assignments.ok_or(Trouble::Damaged)?,
+        })
     }
 
     /// The briefs that it sets in one of its lessons.
@@ -77,6 +90,18 @@ impl Syllabus {
         }
         self.briefs.retain(|it| it.task != brief.task);
         self.briefs.push(brief);
+        Self::read(&self.query()).is_ok().then_some(self)
+    }
+
+    /// The same with a teacher's story. An empty course takes that story's lessons, without their tasks. `None` if its
+    /// address would be too long.
+    #[doc(hidden)]
+    pub fn with_story(mut self, packed: String, lessons: &[&str]) -> Option<Self> {
+        if self.is_empty() {
+            self.course.lessons.extend(lessons.iter().map(|id| Chosen { tasks: Some(Vec::new()), ..Chosen::all(id) }));
+        }
+        self.own_stories.retain(|it| *it != packed);
+        self.own_stories.push(packed);
         Self::read(&self.query()).is_ok().then_some(self)
     }
 
@@ -106,6 +131,7 @@ impl Syllabus {
             (!self.assignments.is_empty()).then(|| format!("py={}&", self.assignments.join(","))),
             (is_taken(briefs::LESSON) && !self.briefs.is_empty())
                 .then(|| format!("b={}&", briefs::write(&self.briefs))),
+            (!self.own_stories.is_empty()).then(|| format!("my={}&", self.own_stories.join(","))),
             Some(self.course.query()),
         ];
         parts.into_iter().flatten().collect()
@@ -169,6 +195,11 @@ fn read_assignments(list: &str) -> Option<Vec<String>> {
     let ids: Vec<String> = decoded(list)?.split(',').map(str::to_owned).collect();
     let distinct: BTreeSet<&String> = ids.iter().filter(|id| is_name(id)).collect();
     (distinct.len() == ids.len()).then_some(ids)
+}
+
+fn read_packed(list: &str) -> Option<Vec<String>> {
+    let is_packed = |text: &str| text.chars().all(|it| it.is_ascii_alphanumeric() || "-_.".contains(it));
+    decoded(list)?.split(',').map(|it| is_packed(it).then(|| it.to_owned())).collect()
 }
 
 fn read_stories(list: &str) -> Option<Vec<(String, Vec<String>)>> {
@@ -250,6 +281,16 @@ mod tests {
             let read = Syllabus::read(&format!("s={list}&l=locks&v=1"));
             assert_eq!(read, Err(Trouble::Damaged), "{list}");
         }
+    }
+
+    #[test]
+    fn a_teachers_story_sets_no_task_and_has_to_fit_the_link() {
+        let course = Syllabus::default().with_story("2.a-_".to_owned(), &["raft"]).unwrap();
+        let course = course.with_story("2.b".to_owned(), &["retry"]).unwrap();
+        assert_eq!(course.query(), "my=2.a-_,2.b&l=raft:-&v=1");
+        assert_eq!(Syllabus::read(&course.query().replace(',', "%2C")).as_ref(), Ok(&course));
+        assert_eq!(course.with_story("a".repeat(8_000), &[]), None);
+        assert_eq!(Syllabus::read("my=a%26hide=1&l=raft&v=1"), Err(Trouble::Damaged));
     }
 
     fn brief(task: &str, story: &str) -> SetBrief {

@@ -52,6 +52,9 @@ pub(in crate::ui) const DESIGNER_CHUNK: Chunk = Chunk::Whole("designer");
 /// The tab *Reading*. No lesson has this name.
 pub(in crate::ui) const READING_CHUNK: Chunk = Chunk::Whole("reading");
 
+/// *My story*. No lesson has this name.
+pub(in crate::ui) const STORY_CHUNK: Chunk = Chunk::Whole("story");
+
 /// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.
 pub(in crate::ui) struct Slot<T: 'static>(OnceLock<&'static T>);
 
@@ -142,7 +145,7 @@ pub fn known_id(id: &str) -> Option<&'static str> {
 impl Chunk {
     /// [`Chunk`] is released and exhaustive, so later parts of the page go by names, as lessons do.
     fn is_named_page(self) -> bool {
-        [CLASS_CHUNK, DESIGNER_CHUNK, READING_CHUNK].contains(&self)
+        [CLASS_CHUNK, DESIGNER_CHUNK, READING_CHUNK, STORY_CHUNK].contains(&self)
     }
 
     /// Whether the chunk has been loaded.

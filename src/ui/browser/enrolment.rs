@@ -56,6 +56,8 @@ pub fn detour(route: &Route) -> Option<String> {
         (Route::Page(Page::Course, query), _) if packed.as_ref().is_none_or(|it| it == query) => None,
         _ if key().is_some() && id().is_none() => to_course(&course()?),
         (_, None) => None,
+        // The address of one of its own stories.
+        (Route::NotFound, Some(query)) if site_url::asked().ends_with(query) => None,
         (Route::Lesson(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
             let mut inside = lesson.clone();
             let hash = site_url::asked();

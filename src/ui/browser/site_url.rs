@@ -34,6 +34,22 @@ pub fn asked() -> String {
     }
 }
 
+pub(in crate::ui) fn go_to(hash: &str) {
+    // Any text can be the part of an address after its `#`.
+    let _ = window().map(|window| window.location().set_hash(hash));
+}
+
+/// Changes the address of this entry of the history, and leaves the page as it is.
+pub(in crate::ui) fn replace(hash: &str) {
+    let replaced = || {
+        let (history, href) = (window()?.history().ok()?, window()?.location().href().ok()?);
+        let address = [href.split('#').next()?, hash].concat();
+        history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
+    };
+    // This fails only if it is called very often.
+    replaced().unwrap_or_default();
+}
+
 /// The hash of this page's own route, if the page was generated for one language.
 fn own() -> Option<String> {
     document()?.get_attribute("data-page")

@@ -5,14 +5,17 @@ use super::{Ask, LessonPage, Mode, Msg, Words};
 use crate::scene::Stretch;
 use crate::session::Status;
 use crate::sim::Micros;
-use crate::strings::Strings;
+use crate::strings::{PlayStrings, Strings};
 use crate::ui::browser::animation::is_medium;
-use crate::ui::browser::chunks::{Chunk, Coming};
+use crate::ui::browser::chunks::{Chunk, Coming, known_id};
 use crate::ui::browser::deferred::Deferred;
+use crate::ui::browser::site_url::packed_course;
 use crate::ui::column::tabs;
 use crate::ui::column::tracks::tracks_row_in;
 use crate::ui::inspector::chart::Props as Charted;
 use crate::ui::model::act::Act;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::modes::READING_TAB;
 use crate::ui::stage::timeline::Timeline;
 use crate::ui::stage::transport::{Speeds, paces, transport_more};
 use crate::ui::widgets::icons::{Sign, icon};
@@ -71,6 +74,7 @@ impl LessonPage {
 
         html! {
             <>
+                { self.add_button("btn btn--quiet") }
                 <div class="more__narrow">
                     { self.way_inside("btn btn--quiet", None) }
                     { self.request("btn btn--quiet", None) }
@@ -85,6 +89,16 @@ impl LessonPage {
                 { check("story__stops", self.story_state.stops, strings.actions().violation_stop, Act::Stops) }
             </>
         }
+    }
+
+    /// *Add to my story*, where the stage has a lesson's run. A package has no storage for a story.
+    pub(super) fn add_button(&self, class: &'static str) -> Option<Html> {
+        known_id(self.run.as_ref()?.borrow().about().id)?;
+        (self.modes.tab() != READING_TAB && packed_course().is_none()).then(|| html! {
+            <button type="button" {class} data-role="add-moment" onclick={self.links.play.reform(|_| PlayAct::AddToStory)}>
+                { icon(Sign::Plus) }{ PlayStrings::of(self.lang()).add_to_story }
+            </button>
+        })
     }
 
     pub(super) fn paces(&self) -> Html {

@@ -97,6 +97,10 @@ impl LessonPage {
             PlayAct::Tool(tool) => self.choose_tool(tool),
             PlayAct::Undo => self.undo_skip().unwrap_or_else(|| self.undo()),
             PlayAct::UndoLoss(task) => self.undo_loss(task),
+            PlayAct::AddToStory => {
+                self.wait();
+                (self.panes.open, self.panes.is_adding) = (None, true);
+            }
             PlayAct::Wait => self.wait(),
             PlayAct::Logs(is_open) => {
                 self.panes.logs = Some(is_open);

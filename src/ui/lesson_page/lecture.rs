@@ -4,7 +4,8 @@ use super::{LessonPage, Mode};
 use crate::i18n::fill;
 use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::Chunk;
-use crate::ui::browser::{enrolment, site_url};
+use crate::ui::browser::enrolment;
+use crate::ui::browser::site_url::{self, go_to};
 use crate::ui::model::lecture::{LECTURE, Lecture};
 use crate::ui::model::onward::Slide;
 use crate::ui::model::route::{CARD, asked};
@@ -99,9 +100,4 @@ impl LessonPage {
             html! { <span class="hall__counter" data-role="counter">{ story }{ within.map(|it| format!(" · {it}")) }</span> },
         )
     }
-}
-
-fn go_to(address: &str) {
-    // Any text can be the part of an address after its `#`.
-    let _ = web_sys::window().map(|window| window.location().set_hash(address));
 }

@@ -1,6 +1,7 @@
 //! The lesson page: owns the run, passes plain data to the panels and handles their requests.
 
 pub(super) mod actions_chunk;
+pub(super) mod add_moment;
 mod bookmark;
 mod contrast;
 mod controls;
@@ -18,6 +19,7 @@ mod logs;
 mod news;
 mod opening;
 pub(super) mod overlay;
+pub(super) mod own_story;
 mod ownership;
 pub(super) mod panels_chunk;
 mod panes;

@@ -88,7 +88,7 @@ impl LessonPage {
         match open {
             Open::Share(shared) => {
                 let shared = self.linked(shared, run);
-                let pictures = pictures(lang, &**run.borrow());
+                let pictures = html! { <>{ pictures(lang, &**run.borrow()) }<p>{ self.add_button("btn") }</p></> };
                 let run = run.clone();
                 let export = Callback::from(move |format| export(&**run.borrow(), format, lang));
                 share_dialog(Strings::of(lang), &shared, &export, pictures, &links.close)

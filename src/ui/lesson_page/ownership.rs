@@ -92,7 +92,7 @@ impl LessonPage {
         self.playback.stop();
     }
 
-    fn take_up(&mut self) {
+    pub(super) fn take_up(&mut self) {
         self.stage_run();
         (self.source.deadline, self.source.said, self.playback.until) = (None, None, None);
         self.keep_moments();

@@ -62,7 +62,7 @@ impl LessonPage {
         if self.is_choosing_partition() && self.panes.tray {
             self.attention.focus = Some("[data-of=network] > button, .tray:not(:has([data-of=network]))");
         }
-        self.panes.open = None;
+        (self.panes.open, self.panes.is_adding) = (None, false);
         self.hover.meant = Rc::default();
         if self.playback.motion == Motion::Waits {
             self.play();

@@ -17,6 +17,20 @@ use yew::prelude::*;
 /// How presenter mode and frames look: the first visit waits for neither.
 pub const STYLE: &str = include_str!("../../../static/hall.css");
 
+/// A button with a sign, whose tooltip has its words and its key.
+pub(super) fn lectern_button(
+    (words, key): (&'static str, &str),
+    role: &'static str,
+    sign: Sign,
+    on: &Callback<Act>,
+    act: Act,
+) -> Html {
+    html! {
+        <button type="button" class="btn btn--icon" data-role={role} title={format!("{words} ({key})")}
+            aria-label={words} onclick={on.reform(move |_| act.clone())}>{ icon(sign) }</button>
+    }
+}
+
 impl LessonPage {
     /// Draws it.
     pub(super) fn presenter(&self) -> Html {
@@ -82,13 +96,7 @@ impl LessonPage {
             true => more.hide_story,
             false => more.show_story,
         };
-        let button = |words: &'static str, key: &str, role: &'static str, act: Act, sign: Sign| {
-            let press = self.links.act.reform(move |_: MouseEvent| act.clone());
-            html! {
-                <button type="button" class="btn btn--icon" data-role={role} title={format!("{words} ({key})")}
-                    aria-label={words} onclick={press}>{ icon(sign) }</button>
-            }
-        };
+        let button = |words, key, role, act, sign| lectern_button((words, key), role, sign, &self.links.act, act);
         html! {
             <div class="hall__lectern" role="group" aria-label={strings.presenter}>
                 { self.lecture_counter() }

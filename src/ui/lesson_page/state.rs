@@ -52,6 +52,8 @@ pub struct StoryState {
 #[derive(Default)]
 pub struct Panes {
     pub open: Option<Open>,
+    /// Whether the dialog *Add to my story* is open. [`Open`] is released and exhaustive.
+    pub is_adding: bool,
     /// The tray stays open under menus and panels.
     pub tray: bool,
     pub partition: PartitionDraft,

@@ -1,6 +1,7 @@
 //! How the page is composed.
 
 use super::actions_chunk::ACTIONS_SLOT;
+use super::add_moment::ADDING_SLOT;
 use super::controls::panels_coming;
 use super::hover::{thing_of, word_of};
 use super::inside::INSIDE_SLOT;
@@ -11,7 +12,7 @@ use crate::session::{LinkError, Status};
 use crate::sim::digest_hex;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
-use crate::ui::browser::chunks::{Chunk, Coming, over};
+use crate::ui::browser::chunks::{Chunk, Coming, STORY_CHUNK, over};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::column::StoryColumn;
@@ -151,6 +152,11 @@ impl LessonPage {
 
     /// The tray, and the open menu or dialog.
     pub(super) fn overlay(&self, ctx: &Context<Self>) -> Option<Html> {
+        if self.panes.is_adding {
+            let coming = || html! { <Coming chunks={vec![STORY_CHUNK, Chunk::Tools]} on_here={ctx.link().callback(|()| Msg::Here)} /> };
+            let dialog = TOOLS_SLOT.get().and(ADDING_SLOT.get()).map(|draw| draw(self));
+            return dialog.or_else(|| Some(over(coming(), self.prefs.strings(), &self.links.close)));
+        }
         let give_up = match self.panes.open {
             Some(_) => self.links.close.clone(),
             None => self.panes.tray.then(|| self.links.play.reform(|()| PlayAct::Tray))?,

@@ -49,4 +49,6 @@ pub enum PlayAct {
     ShowSuggestions(bool),
     /// Show the table of logs, or hide it.
     Logs(bool),
+    /// Open the dialog that adds this moment to *My story*.
+    AddToStory,
 }

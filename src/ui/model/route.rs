@@ -139,6 +139,15 @@ pub(in crate::ui) fn asks_designer(hash: &str) -> bool {
     route.id == DESIGN && (is_own || route.run.is_none() && task.is_some_and(is_level))
 }
 
+/// The address of *My story*. [`Route`] is released and exhaustive, so it has no variant for that page.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) const MY_STORY: &str = "#/story";
+
+#[cfg(target_arch = "wasm32")]
+pub(in crate::ui) fn asks_my_story(hash: &str) -> bool {
+    hash.split('?').next() == Some(MY_STORY)
+}
+
 /// Whether a task is a level or a brief.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) fn is_level(task: &str) -> bool {

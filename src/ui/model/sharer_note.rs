@@ -9,11 +9,16 @@ pub const CHARS_MAX: usize = 200;
 /// Sanitises the note for display on someone else's page, leaving one line of plain text. Removes invisible
 /// characters, especially those that change the direction of adjacent text.
 pub fn clean(text: &str) -> String {
-    let line = text.trim().chars().map(|letter| match letter {
+    plain_line(text).chars().take(CHARS_MAX).collect()
+}
+
+/// The same at any length.
+pub(in crate::ui) fn plain_line(text: &str) -> String {
+    let line = text.chars().map(|letter| match letter {
         '\t' | '\n' | '\r' | '\u{2028}' | '\u{2029}' => ' ',
         letter => letter,
     });
-    line.filter(|letter| !is_unseen(*letter)).take(CHARS_MAX).collect()
+    String::from_iter(line.filter(|letter| !is_unseen(*letter))).trim().to_owned()
 }
 
 fn is_unseen(letter: char) -> bool {

@@ -15,6 +15,7 @@ pub(super) mod home;
 mod homework;
 mod lesson_prose;
 mod loader;
+pub(super) mod my_story;
 pub(super) mod workshop;
 
 pub use broken_variants::{Breaks, Case, case};

@@ -78,7 +78,9 @@ pub use play::side_by_side::SideBySide;
 pub use play::stored::StoredRun;
 pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
 pub use run::any_run::BRANCHES_MAX;
-pub use run::link::{LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link};
+pub use run::link::{
+    LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link, unseal_link,
+};
 pub use run::typed::{Run, Supplied};
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};

@@ -6,6 +6,13 @@ use crate::ui::model::run::RunCell;
 use kit::session::playground::Player;
 
 impl Modes {
+    /// With a moment of a teacher's story. It is drawn as a story is, and is not the reader's.
+    pub fn of_sharer(lesson: Option<&'static crate::lessons::Opening>, run: RunCell) -> Self {
+        let mut modes = Self::alive(lesson, Some(run));
+        (modes.shown.mode, modes.shown.own, modes.shown.authorship) = (Mode::Story, false, Authorship::since(u32::MAX));
+        modes
+    }
+
     pub fn shown(&self) -> &OwnedRun {
         &self.shown
     }

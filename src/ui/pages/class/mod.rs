@@ -25,7 +25,11 @@ pub struct ClassParts {
     pub package: fn(&Syllabus, Lang) -> Html,
     /// Grades in a thread, given the order and the way to post news.
     pub work: fn(Vec<u8>, Post) -> Working,
+    pub decode: Decode,
 }
+
+/// Gives the text of a file, and the name of its encoding if that had to be guessed.
+type Decode = fn(&[u8]) -> Option<(std::borrow::Cow<'_, str>, Option<&'static str>)>;
 
 /// Filled by the chunk `class`.
 pub(in crate::ui) static CLASS_SLOT: Slot<ClassParts> = Slot::new();
@@ -34,5 +38,6 @@ pub(in crate::ui) static CLASS_SLOT: Slot<ClassParts> = Slot::new();
 pub static CLASS: ClassParts = ClassParts {
     grading: |syllabus, lang| html! { <grading::Grading syllabus={syllabus.clone()} {lang} /> },
     package: |syllabus, lang| html! { <package::SavePackage syllabus={syllabus.clone()} {lang} /> },
+    decode: crate::homework::intake::decoded_text,
     work: |order, post| Box::pin(work::in_thread(order, post)),
 };

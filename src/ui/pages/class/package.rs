@@ -6,6 +6,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
 use crate::strings::Strings;
 use crate::ui::browser::{chunks, classroom_url, site_url};
+use crate::ui::model::my_story::Story;
 use crate::ui::model::route::DESIGN;
 use html_escape::encode_double_quoted_attribute as escaped;
 use js_sys::Uint8Array;
@@ -106,7 +107,9 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     let list = String::from_utf8_lossy(&list);
     let files = list.lines().filter_map(|line| line.strip_prefix("  \"")?.strip_suffix("\","));
     let mut package = Package::default();
-    for file in files.filter(|file| is_needed(file, syllabus)) {
+    let stories = syllabus.own_stories.iter().flat_map(|packed| Story::unpack(packed, lang));
+    let told = Vec::from_iter(stories.flat_map(|story| story.lessons()));
+    for file in files.filter(|file| is_needed(file, syllabus, &told)) {
         let mut bytes = fetched(file).await.ok_or_else(|| lost(file))?;
         if file == "index.html" {
             bytes = marked(&String::from_utf8_lossy(&bytes), syllabus).into();
@@ -130,8 +133,8 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     package.finish(title).ok_or_else(|| lost("imsmanifest.xml"))
 }
 
-/// Whether a course needs a file of the site.
-fn is_needed(file: &str, syllabus: &Syllabus) -> bool {
+/// Whether a course needs a file of the site. Its own stories are `told` in these lessons.
+fn is_needed(file: &str, syllabus: &Syllabus, told: &[&str]) -> bool {
     let (folder, name) = file.rsplit_once('/').unwrap_or(("", file));
     let stem = match name.strip_suffix(".wasm").and_then(|name| name.rsplit_once('-')) {
         Some((chunk, _)) => chunk.strip_suffix("-lab").unwrap_or(chunk),
@@ -139,7 +142,8 @@ fn is_needed(file: &str, syllabus: &Syllabus) -> bool {
     };
     match chunks::known_id(if stem == "designer" { DESIGN } else { stem }) {
         _ if !["", "text", "code", "inline"].contains(&folder) => false,
-        Some(lesson) => syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
+        Some(lesson) => told.contains(&lesson) || syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
+        None if stem == "story" => !told.is_empty(),
         None => !["class", "home", "workshop"].contains(&stem),
     }
 }

@@ -1,12 +1,12 @@
 //! The briefs that a course sets: the game's own, and the teacher's by their links.
 
+use super::fields::{TOO_LONG, link_field, tick};
 use crate::homework::briefs::{SetBrief, Wording};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, Text};
 use crate::lessons::design::scorecard::Level;
 use crate::ui::model::design::asked::{Asked, wording};
 use crate::ui::pages::homework::briefs::title;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 fn of_link(link: &str) -> Result<SetBrief, Text> {
@@ -19,25 +19,8 @@ fn of_link(link: &str) -> Result<SetBrief, Text> {
     Ok(of_course.filter(|_| wording == Wording::default()).unwrap_or(SetBrief { task, wording }))
 }
 
-pub static TOO_LONG: Text = Text::new(
-    "The course’s link would be too long. Shorten the briefs’ words, or make a second course.",
-    "课程安排的链接会过长。请缩短委托的文字，或另建一个课程安排。",
-);
-
-/// Briefs can leave too little room for lessons or a title that are added after them.
-pub fn is_too_long(syllabus: &Syllabus) -> bool {
-    !syllabus.briefs.is_empty() && !syllabus.is_empty() && Syllabus::read(&syllabus.query()).is_err()
-}
-
 fn added(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
     syllabus.clone().with_brief(brief).ok_or_else(|| TOO_LONG.clone())
-}
-
-/// Makes the change, or says at the field why not. Returns whether it was made.
-fn apply(input: &HtmlInputElement, changed: Result<Syllabus, Text>, set: &Callback<Syllabus>, lang: Lang) -> bool {
-    input.set_custom_validity(changed.as_ref().err().map_or("", |why| why.get(lang)));
-    input.report_validity();
-    changed.map(|changed| set.emit(changed)).is_ok()
 }
 
 fn choice(brief: SetBrief, syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
@@ -45,13 +28,7 @@ fn choice(brief: SetBrief, syllabus: &Syllabus, set: &Callback<Syllabus>, lang: 
     without.briefs.retain(|it| it.task != brief.task);
     let is_set = without != *syllabus;
     let changed = if is_set { Ok(without) } else { added(syllabus, brief.clone()) };
-    let set = set.clone();
-    let toggle = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        if !apply(&input, changed.clone(), &set, lang) {
-            input.set_checked(false);
-        }
-    };
+    let toggle = tick(changed, set, lang);
     html! {
         <div key={&*brief.task} class="beside__choice">
             <label class="check">
@@ -65,19 +42,7 @@ pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Htm
     let stock = Vec::from_iter(Level::briefs().filter_map(Level::task));
     let own = syllabus.briefs.iter().filter(|it| !stock.contains(&it.task)).cloned();
     let all = stock.iter().map(|task| SetBrief { task: task.clone(), wording: Wording::default() }).chain(own);
-    let pasted = {
-        let syllabus = syllabus.clone();
-        let set = set.clone();
-        move |event: InputEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            let link = input.value();
-            let changed =
-                if link.is_empty() { Ok(syllabus.clone()) } else { of_link(&link).and_then(|it| added(&syllabus, it)) };
-            if apply(&input, changed, &set, lang) {
-                input.set_value("");
-            }
-        }
-    };
+    let pasted = link_field(syllabus, set, lang, |syllabus, link| added(syllabus, of_link(link)?));
     html! {
         <fieldset data-role="briefs">
             <legend>{ lang.pick("Briefs, each worth one task", "委托，每份算一个任务") }</legend>

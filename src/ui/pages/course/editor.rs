@@ -1,7 +1,7 @@
 //! The page for teachers: the course editor, and grading. The choices are stored in the page's URL, so they persist
 //! and can be edited later.
 
-use super::brief_editor::{TOO_LONG, is_too_long};
+use super::fields::{TOO_LONG, is_too_long};
 use super::lesson_editor::{Choosing, withheld_stories};
 use super::overview::{EDITOR, overview, show_editor};
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
@@ -76,6 +76,7 @@ pub fn Teach(props: &Props) -> Html {
                 <ul class="beside__list beside__lessons">{ for chunks::entries().map(lesson) }</ul>
             </section>
             { assignments::chooser(&syllabus, &set, lang) }
+            { super::own_stories::chooser(&syllabus, &set, lang) }
             { copying(lang, &syllabus, &set) }
             { result(lang, &syllabus) }
             { earlier_course(lang, &syllabus, &set) }

@@ -2,8 +2,10 @@
 
 mod brief_editor;
 pub(super) mod editor;
+mod fields;
 mod lesson_editor;
 mod overview;
+mod own_stories;
 mod student_id;
 
 use super::homework::assignments;
@@ -139,6 +141,7 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
             if syllabus.key.is_none() || enrolment::id().is_some() {
+                { own_stories::in_course(syllabus, lang) }
                 if !course.lessons.is_empty() {
                     <Resume {lang} course={query.clone()} progress={progress()} on_change={Callback::noop()} />
                     <ol class="beside__list">{ for entries }</ol>

@@ -7,7 +7,7 @@ use crate::ui::browser::focus::come_to;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::lecture::Lecture;
 use crate::ui::model::paths::{PATHS, Path};
-use crate::ui::model::route::Page;
+use crate::ui::model::route::{MY_STORY, Page};
 use crate::ui::site::offline::KeepOffline;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -37,6 +37,7 @@ pub fn overview(lang: Lang) -> Html {
             lab.teach_lecture_note,
             html! { <div class="beside__stack"><LectureChoice />{ link(Page::Guide, strings.guides) }</div> },
         ),
+        (lab.teach_story, lab.teach_story_note, html! { <a class="btn" href={MY_STORY}>{ lab.teach_story_open }</a> }),
         (lab.teach_set, lab.teach_set_note, button(show_editor, lab.teach_course)),
         (lab.teach_marks, lab.teach_marks_note, button(|| show_at_top("[data-role=earlier]"), lab.grade_title)),
         (lab.teach_offline, lab.teach_offline_note, html! { <KeepOffline /> }),

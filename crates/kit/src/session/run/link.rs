@@ -195,24 +195,7 @@ impl Shared {
     }
 
     fn read_with_appendix(text: &str) -> Result<(Self, Vec<u8>), LinkError> {
-        let text = text.trim();
-        if text.len() > LINK_CHARS_MAX {
-            return Err(LinkError::TooLong);
-        }
-        let (version, body) = text.split_once('.').ok_or(LinkError::Damaged)?;
-        let version: u32 = version.parse().map_err(|_| LinkError::Damaged)?;
-        // A chat may have taken the sentence's punctuation into the link. The checksum tells whether the rest is whole.
-        let is_stuck = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
-        let body = body.split(is_stuck).next().unwrap_or(body);
-        let bytes = Base64UrlUnpadded::decode_vec(body).map_err(|_| LinkError::Damaged)?;
-        let (sum, packed) = bytes.split_at_checked(CHECKSUM_BYTES).ok_or(LinkError::Damaged)?;
-        if sum != checksum(packed) {
-            return Err(LinkError::Damaged);
-        }
-        if !(1..=ENGINE_VERSION).contains(&version) {
-            return Err(LinkError::OtherVersion(version));
-        }
-        let plain = decompress_to_vec_with_limit(packed, UNPACKED_BYTES_MAX).map_err(|_| LinkError::Damaged)?;
+        let plain = unseal_link(text)?;
         match postcard::take_from_bytes::<Self>(&plain) {
             Ok((shared, appendix)) if shared.script.is_sound() => Ok((shared, appendix.to_vec())),
             Ok(_) => Err(LinkError::Refused),
@@ -235,6 +218,29 @@ pub fn seal_link(plain: &[u8]) -> String {
     let mut bytes = checksum(&packed).to_vec();
     bytes.extend_from_slice(&packed);
     format!("{ENGINE_VERSION}.{}", Base64UrlUnpadded::encode_string(&bytes))
+}
+
+/// The inverse of [`seal_link`].
+#[doc(hidden)]
+pub fn unseal_link(text: &str) -> Result<Vec<u8>, LinkError> {
+    let text = text.trim();
+    if text.len() > LINK_CHARS_MAX {
+        return Err(LinkError::TooLong);
+    }
+    let (version, body) = text.split_once('.').ok_or(LinkError::Damaged)?;
+    let version: u32 = version.parse().map_err(|_| LinkError::Damaged)?;
+    // A chat may have taken the sentence's punctuation into the link. The checksum tells whether the rest is whole.
+    let is_stuck = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
+    let body = body.split(is_stuck).next().unwrap_or(body);
+    let bytes = Base64UrlUnpadded::decode_vec(body).map_err(|_| LinkError::Damaged)?;
+    let (sum, packed) = bytes.split_at_checked(CHECKSUM_BYTES).ok_or(LinkError::Damaged)?;
+    if sum != checksum(packed) {
+        return Err(LinkError::Damaged);
+    }
+    if !(1..=ENGINE_VERSION).contains(&version) {
+        return Err(LinkError::OtherVersion(version));
+    }
+    decompress_to_vec_with_limit(packed, UNPACKED_BYTES_MAX).map_err(|_| LinkError::Damaged)
 }
 
 fn checksum(packed: &[u8]) -> [u8; CHECKSUM_BYTES] {

@@ -1,0 +1,87 @@
+//! The strings of *My story*.
+
+super::tables! {
+    /// The strings of its editor, its dialog, its presentation and its file.
+    StoryStrings
+
+    // The editor
+    name: "My story", "我的故事";
+    intro: "Make a presentation from moments of any lesson. Stop at a card or anywhere in a run, open the menu ··· at the top right, and choose “Add to my story”.",
+        "用任何一课中的片刻组成你自己的演示。停在某张卡片或运行中的任何一刻，打开右上角的菜单 ···，选择“加入我的故事”。";
+    to_lessons: "Choose a lesson", "选择一课";
+    story_title: "Title of the story", "故事的标题";
+    count: "Moments: {0} of at most {1}. They are kept in this browser only, so save the file too.", "已有 {0} 个片刻，最多 {1} 个。它们只保存在这个浏览器里，请同时保存文件。";
+    present: "Present", "演示";
+    present_here: "Present from here", "从这里演示";
+    edit: "Edit", "编辑";
+    earlier: "Move up", "上移";
+    later: "Move down", "下移";
+    delete: "Delete", "删除";
+    undo: "Undo", "撤销";
+    moved: "“{0}” is now moment {1}.", "“{0}”现在是第 {1} 个片刻。";
+    deleted: "“{0}” was deleted.", "已删除“{0}”。";
+    replaced: "Your earlier story was replaced. “Undo” brings it back.", "原来的故事已被替换，按“撤销”可以恢复。";
+    begin_new: "Begin a new story", "开始新的故事";
+    save_file: "Save as a file", "保存为文件";
+    open_file: "Open a file", "打开文件";
+    share: "Share it", "分享";
+    link: "Link to the story", "故事的链接";
+    link_note: "The link holds the story as it is now. After a change, copy it again.", "链接里是故事现在的内容。修改之后请重新复制。";
+    link_long: "This story is too long for a link, which has at most 16,000 characters. Share its file, or split it.", "故事太长，放不进最多 16,000 个字符的链接。请分享文件，或把它拆开。";
+    to_course: "Put it in a course", "放入课程安排";
+    course_long: "It is too long for a course, whose link has at most 8,000 characters.", "它太长，放不进课程安排：课程安排的链接最多 8,000 个字符。";
+    not_kept: "This browser refuses to keep the story. Save it as a file before you close the page.", "这个浏览器拒绝保存故事。关闭页面前，请把它保存为文件。";
+    changed_elsewhere: "This moment was changed or deleted in another tab.", "这个片刻已在另一个标签页中被修改或删除。";
+
+    // A moment's form
+    title: "Title", "标题";
+    text: "Sentences", "正文";
+    text_help: "At most {0} lines, with {1} characters in all.", "最多 {0} 行，共 {1} 个字符。";
+    numbers: "Keep the card's arrows and numbers. Line 1 goes with number 1, and so on.", "保留卡片的箭头和编号。第 1 行对应编号 1，依此类推。";
+    ask: "Ask a question after these sentences (optional)", "在正文之后提一个问题（可选）";
+    question: "Question", "问题";
+    answer: "Answer", "答案";
+    reason: "Reason", "理由";
+    add: "Add", "加入";
+    save: "Save", "保存";
+    added: "This is moment {0} of your story.", "已加入，这是故事的第 {0} 个片刻。";
+    stay: "Back to the lesson", "回到本课";
+    open: "Open my story", "打开我的故事";
+
+    // The presentation
+    loading: "Replaying the story's runs…", "正在重放故事中的运行……";
+    by_sharer: "The words of this story are its author's, not Netsplit's.", "这个故事的文字出自它的作者，不是 Netsplit 的课文。";
+    keys: "Go on with a clicker, the arrow keys or the buttons below.", "用翻页笔、方向键或下方的按钮翻页。";
+    copy: "Edit a copy", "编辑副本";
+    end: "End of the story", "故事到此结束";
+    full_screen: "Full screen", "全屏";
+    empty: "This story has no moments.", "这个故事里没有任何片刻。";
+    run_refused: "The run of moment {0} cannot be opened.", "第 {0} 个片刻的运行无法打开。";
+    too_many_steps: "The runs of a story may have {0} steps in all. Moment {1} goes beyond that.", "一个故事中的运行总共最多 {0} 步，到第 {1} 个片刻时已经超出。";
+
+    // The file
+    file_help: "# A story for Netsplit. Edit the words, or move whole moments, and open it again under “My story”.\n# A moment may have the lines Text (up to four), Question, Answer and Reason. Run takes a link from “Share”.\n",
+        "# 这是 Netsplit 的故事文件。可以修改文字或调换整个片刻，再到“我的故事”中打开。\n# 每个片刻可以有 Text（正文，最多四行）、Question（问题）、Answer（答案）和 Reason（理由）。Run 可以填“分享”给出的链接。\n";
+    not_opened: "{0} was not opened, and your story is unchanged. {1}", "未能打开 {0}，你的故事保持不变。{1}";
+    file_large: "A story's file has at most 2 MiB.", "故事文件最大为 2 MiB。";
+    not_text: "It could not be read as text. Save it as plain text in UTF-8.", "无法把它当作文本读取。请保存为 UTF-8 编码的纯文本。";
+    guessed: "The file is not UTF-8, and was read as {0}. Check its words.", "文件不是 UTF-8 编码，已按 {0} 读取，请核对文字。";
+    at_line: "Line {0}: {1}", "第 {0} 行：{1}";
+    no_field: "A line must begin with one of these names and a colon: {0}. To continue the line just above it, begin it with a space.",
+        "每行必须以下列名称之一和冒号开头：{0}。若要接续紧挨着的上一行，请以空格开头。";
+    twice: "This field is given twice. Is a line “Moment:” missing before it?", "这一项出现了两次。前面是否少了 Moment 行？";
+    misplaced: "This line is in the wrong place. Format and Story come before the first Moment, and all else after it.", "这一行位置不对。Format 和 Story 应在第一个 Moment 之前，其余各项在它之后。";
+    other_format: "This version of Netsplit reads only format 1.", "这个版本的 Netsplit 只能读取格式 1。";
+    yes_or_no: "Write “yes” or “no”.", "请填写 yes 或 no。";
+    no_run: "This moment has no line “Run:”.", "这个片刻缺少 Run 行。";
+    run_damaged: "The run's link is damaged: characters are missing or changed.", "运行的链接已损坏：有字符缺失或被改动。";
+    run_has_code: "A story cannot have a run of a Python program.", "故事中不能使用 Python 程序的运行。";
+    link_damaged: "This is not the whole link of a story. Copy it again, up to its last character.", "这不是完整的故事链接。请重新复制，不要漏掉末尾的字符。";
+    newer: "This was made with a later version of Netsplit.", "它是用更新版本的 Netsplit 制作的。";
+    no_title: "A moment needs a title.", "片刻需要一个标题。";
+    no_answer: "A question needs its answer.", "问题需要有答案。";
+    no_question: "An answer or a reason needs a question.", "有答案或理由，就需要有问题。";
+    too_long: "“{0}” has {1} characters, and may have {2}.", "“{0}”有 {1} 个字符，最多只能有 {2} 个。";
+    too_many_lines: "A moment's sentences may take {0} lines at most.", "一个片刻的正文最多 {0} 行。";
+    too_many_moments: "A story has at most {0} moments.", "一个故事最多有 {0} 个片刻。";
+}

@@ -1,0 +1,169 @@
+//! A story as plain text: lines of `Name: value`. Files, links and the browser's storage all hold this.
+
+use super::{Moment, Story, TITLE_CHARS_MAX, within};
+use crate::i18n::{Lang, fill};
+use crate::session::{LinkError, lesson_of};
+use crate::strings::StoryStrings;
+use crate::ui::model::route::asked;
+use crate::ui::model::sharer_note::plain_line;
+use kit::session::split_link;
+
+/// The longest story takes half of this, even in UTF-16.
+const FILE_BYTES_MAX: usize = 2 << 20;
+const VERSION: &str = "1";
+
+#[derive(Copy, Clone, PartialEq)]
+enum Field {
+    Format,
+    Story,
+    Moment,
+    Text,
+    Question,
+    Answer,
+    Reason,
+    Numbers,
+    Run,
+}
+
+const NAMES: [(Field, &str); 9] = [
+    (Field::Format, "Format"),
+    (Field::Story, "Story"),
+    (Field::Moment, "Moment"),
+    (Field::Text, "Text"),
+    (Field::Question, "Question"),
+    (Field::Answer, "Answer"),
+    (Field::Reason, "Reason"),
+    (Field::Numbers, "Numbers"),
+    (Field::Run, "Run"),
+];
+
+/// A field, with the lines that continue it.
+struct Entry {
+    line: usize,
+    field: Field,
+    value: String,
+}
+
+/// The number of a line, and what is wrong there.
+type Fault = (usize, String);
+
+pub fn check_size(bytes: usize, lang: Lang) -> Result<(), String> {
+    (bytes <= FILE_BYTES_MAX).then_some(()).ok_or_else(|| StoryStrings::of(lang).file_large.to_owned())
+}
+
+fn entries(text: &str, lang: Lang) -> Result<Vec<Entry>, Fault> {
+    let (mut all, mut can_continue) = (Vec::<Entry>::new(), false);
+    for (line, raw) in (1..).zip(text.replace("\r\n", "\n").split(['\n', '\r'])) {
+        let words = plain_line(raw);
+        if words.is_empty() || words == "#" || words.starts_with("# ") {
+            can_continue = false;
+            continue;
+        }
+        let (name, value) = words.split_once([':', '：']).map_or(("", ""), |(name, value)| (name.trim(), value.trim()));
+        let field = NAMES.iter().find(|it| it.1.eq_ignore_ascii_case(name));
+        // A misspelt name, or one without its colon, must not become a part of the line before.
+        let looks_named = !name.is_empty() && !name.contains(' ') && !value.starts_with("//")
+            || NAMES.iter().any(|it| words.split(' ').next() == Some(it.1));
+        let continues = can_continue && (!looks_named || raw.starts_with(char::is_whitespace));
+        match (field, all.last_mut()) {
+            (Some(&(field, _)), _) => all.push(Entry { line, field, value: value.to_owned() }),
+            (None, Some(last)) if continues => {
+                let is_chinese = |letter: char| letter >= '\u{2e80}';
+                let is_joined = last.field == Field::Run || last.value.is_empty() || last.value.ends_with(is_chinese);
+                last.value.extend([if is_joined { "" } else { " " }, &words]);
+            }
+            _ => return Err((line, fill(StoryStrings::of(lang).no_field, &[&NAMES.map(|it| it.1).join(", ")]))),
+        }
+        can_continue = true;
+    }
+    Ok(all)
+}
+
+/// The link of a run, given alone or in an address from *Share*.
+fn run_link(value: &str, lang: Lang) -> Result<String, String> {
+    let strings = StoryStrings::of(lang);
+    let link = asked(value.rsplit('#').next().unwrap_or(value), "run").unwrap_or(value);
+    match lesson_of(link).map(|lesson| crate::lessons::position(&lesson)) {
+        Ok(Some(_)) => Ok(link.to_owned()),
+        Ok(None) | Err(LinkError::OtherVersion(_)) => Err(strings.newer.to_owned()),
+        Err(_) if split_link(link).is_ok() => Err(strings.run_has_code.to_owned()),
+        Err(_) => Err(strings.run_damaged.to_owned()),
+    }
+}
+
+fn set(moment: &mut Moment, Entry { field, value, .. }: &Entry, lang: Lang) -> Result<(), String> {
+    match field {
+        Field::Format | Field::Story => return Err(StoryStrings::of(lang).misplaced.to_owned()),
+        Field::Moment => moment.title.clone_from(value),
+        Field::Text => moment.text = [&moment.text, "\n", value].concat().trim().to_owned(),
+        Field::Question => moment.question.clone_from(value),
+        Field::Answer => moment.answer.clone_from(value),
+        Field::Reason => moment.reason.clone_from(value),
+        Field::Numbers => {
+            moment.has_numbers = match &*value.to_ascii_lowercase() {
+                "yes" | "true" | "是" => true,
+                "no" | "false" | "否" | "" => false,
+                _ => return Err(StoryStrings::of(lang).yes_or_no.to_owned()),
+            }
+        }
+        Field::Run => moment.run = run_link(value, lang)?,
+    }
+    moment.check_lengths(lang)
+}
+
+impl Story {
+    pub fn write(&self) -> String {
+        let mut text = format!("Format: {VERSION}\nStory: {}\n", plain_line(&self.title));
+        for moment in &self.moments {
+            text += &format!("\nMoment: {}\n", moment.title);
+            let others = [
+                ("Question", &*moment.question),
+                ("Answer", &moment.answer),
+                ("Reason", &moment.reason),
+                ("Numbers", if moment.has_numbers { "yes" } else { "" }),
+                // It comes last, so that a moment which was cut off is noticed.
+                ("Run", &moment.run),
+            ];
+            let fields = moment.text.lines().map(|line| ("Text", line)).chain(others);
+            text.extend(fields.filter(|it| !it.1.is_empty()).map(|(name, value)| format!("{name}: {value}\n")));
+        }
+        text
+    }
+
+    /// The error names its line.
+    pub fn read(text: &str, lang: Lang) -> Result<Self, String> {
+        check_size(text.len(), lang)?;
+        Self::parse(text, lang).map_err(|(line, why)| fill(StoryStrings::of(lang).at_line, &[&line.to_string(), &why]))
+    }
+
+    fn parse(text: &str, lang: Lang) -> Result<Self, Fault> {
+        let (mut story, strings) = (Self::default(), StoryStrings::of(lang));
+        for block in entries(text, lang)?.chunk_by(|_, next| next.field != Field::Moment) {
+            let (first, mut moment, mut seen) = (&block[0], Moment::default(), [false; NAMES.len()]);
+            for entry in block {
+                let is_repeated = core::mem::replace(&mut seen[entry.field as usize], true);
+                let result = match first.field {
+                    _ if is_repeated && entry.field != Field::Text => Err(strings.twice.to_owned()),
+                    Field::Moment => set(&mut moment, entry, lang),
+                    _ => story.set_heading(entry, lang),
+                };
+                result.map_err(|why| (entry.line, why))?;
+            }
+            if first.field == Field::Moment {
+                let moment = if moment.run.is_empty() { Err(strings.no_run.to_owned()) } else { moment.checked(lang) };
+                moment.and_then(|moment| story.add(moment, lang)).map_err(|why| (first.line, why))?;
+            }
+        }
+        Ok(story)
+    }
+
+    fn set_heading(&mut self, Entry { field, value, .. }: &Entry, lang: Lang) -> Result<(), String> {
+        let strings = StoryStrings::of(lang);
+        match field {
+            Field::Format if value == VERSION => Ok(()),
+            Field::Format => Err(strings.other_format.to_owned()),
+            Field::Story => within(value, strings.title, TITLE_CHARS_MAX, lang).map(|()| self.title.clone_from(value)),
+            _ => Err(strings.misplaced.to_owned()),
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! *My story*: moments of runs, each with a teacher's words.
+
+mod file;
+mod position;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+#[cfg(target_arch = "wasm32")]
+pub use file::check_size;
+pub use position::{Phase, Position};
+
+use super::route::{MY_STORY, asked};
+use super::sharer_note::plain_line;
+use crate::i18n::{Lang, fill};
+use crate::session::{LINK_CHARS_MAX, LinkError, Session, lesson_of};
+use crate::strings::StoryStrings;
+use kit::session::{seal_link, unseal_link};
+
+pub const MOMENTS_MAX: usize = 30;
+/// The limits of a moment's words, in characters. All of them fit under a projected stage.
+pub const TITLE_CHARS_MAX: usize = 80;
+pub const TEXT_CHARS_MAX: usize = 450;
+pub const QUESTION_CHARS_MAX: usize = 200;
+pub const LINES_MAX: usize = 4;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Story {
+    pub title: String,
+    pub moments: Vec<Moment>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Moment {
+    pub title: String,
+    /// A sentence or two on each line.
+    pub text: String,
+    pub question: String,
+    pub answer: String,
+    pub reason: String,
+    /// Whether the stage has the numbers and arrows of the card at this moment. The lines are then numbered too.
+    pub has_numbers: bool,
+    /// The link of the run at this moment.
+    pub run: String,
+}
+
+fn within(text: &str, name: &str, chars_max: usize, lang: Lang) -> Result<(), String> {
+    let count = text.chars().count();
+    match count <= chars_max {
+        true => Ok(()),
+        false => Err(fill(StoryStrings::of(lang).too_long, &[name, &count.to_string(), &chars_max.to_string()])),
+    }
+}
+
+impl Moment {
+    /// The lesson of its run, if this version has that.
+    pub fn lesson(&self) -> Option<&'static str> {
+        Some(crate::lessons::abouts()[crate::lessons::position(&lesson_of(&self.run).ok()?)?].id)
+    }
+
+    /// The same without invisible characters and empty lines, or what is wrong with its words.
+    pub fn checked(mut self, lang: Lang) -> Result<Self, String> {
+        let strings = StoryStrings::of(lang);
+        for line in [&mut self.title, &mut self.question, &mut self.answer, &mut self.reason] {
+            *line = plain_line(line);
+        }
+        self.text = Vec::from_iter(self.text.lines().map(plain_line).filter(|it| !it.is_empty())).join("\n");
+        self.check_lengths(lang)?;
+        match (self.question.is_empty(), self.answer.is_empty()) {
+            _ if self.title.is_empty() => Err(strings.no_title.to_owned()),
+            (false, true) => Err(strings.no_answer.to_owned()),
+            (true, _) if self.answer.len() + self.reason.len() > 0 => Err(strings.no_question.to_owned()),
+            _ => Ok(self),
+        }
+    }
+
+    fn check_lengths(&self, lang: Lang) -> Result<(), String> {
+        let strings = StoryStrings::of(lang);
+        within(&self.title, strings.title, TITLE_CHARS_MAX, lang)?;
+        within(&self.text, strings.text, TEXT_CHARS_MAX, lang)?;
+        within(&self.question, strings.question, QUESTION_CHARS_MAX, lang)?;
+        within(&self.answer, strings.answer, QUESTION_CHARS_MAX, lang)?;
+        within(&self.reason, strings.reason, TEXT_CHARS_MAX, lang)?;
+        match self.text.lines().count() <= LINES_MAX {
+            true => Ok(()),
+            false => Err(fill(strings.too_many_lines, &[&LINES_MAX.to_string()])),
+        }
+    }
+}
+
+impl Story {
+    pub fn add(&mut self, moment: Moment, lang: Lang) -> Result<(), String> {
+        if self.moments.len() >= MOMENTS_MAX {
+            return Err(fill(StoryStrings::of(lang).too_many_moments, &[&MOMENTS_MAX.to_string()]));
+        }
+        self.moments.push(moment);
+        Ok(())
+    }
+
+    /// Its title, or else that of its first moment.
+    pub fn name(&self) -> &str {
+        self.moments.first().filter(|_| self.title.is_empty()).map_or(&self.title, |first| &first.title)
+    }
+
+    /// The lessons of its moments, each once.
+    pub fn lessons(&self) -> Vec<&'static str> {
+        let mut lessons = Vec::new();
+        for lesson in self.moments.iter().filter_map(Moment::lesson) {
+            if !lessons.contains(&lesson) {
+                lessons.push(lesson);
+            }
+        }
+        lessons
+    }
+
+    /// Its file, packed as a run is for a link; `None` if that is too long.
+    pub fn packed(&self) -> Option<String> {
+        Some(seal_link(self.write().as_bytes())).filter(|packed| packed.len() <= LINK_CHARS_MAX)
+    }
+
+    pub fn unpack(packed: &str, lang: Lang) -> Result<Self, String> {
+        let strings = StoryStrings::of(lang);
+        match unseal_link(packed).map(String::from_utf8) {
+            Ok(Ok(text)) => Self::read(&text, lang),
+            Err(LinkError::OtherVersion(_)) => Err(strings.newer.to_owned()),
+            _ => Err(strings.link_damaged.to_owned()),
+        }
+    }
+
+    /// The address that presents it.
+    pub fn hash(&self) -> Option<String> {
+        Some(format!("{MY_STORY}?s={}", self.packed()?))
+    }
+
+    pub fn of_link(link: &str, lang: Lang) -> Result<Self, String> {
+        let hash = link.trim().rsplit('#').next().unwrap_or_default();
+        Self::unpack(asked(hash, "s").unwrap_or_default(), lang)
+    }
+}
+
+/// Whether the later run came to its present moment by way of the earlier one's.
+pub fn leads_to(earlier: &dyn Session, later: &dyn Session) -> bool {
+    let (from, to) = (earlier.status(), later.status());
+    let script = later.script();
+    (earlier.about().id, earlier.params(), earlier.seed()) == (later.about().id, later.params(), later.seed())
+        && from.step <= to.step
+        && from.now < to.now
+        && earlier.script().before(from.step) == script.before(from.step)
+        && script.at_step(from.step).is_none_or(|act| act.at >= from.now)
+}

@@ -1,0 +1,36 @@
+//! A story's file, as the browser saves and opens it.
+
+use crate::i18n::{Lang, fill};
+use crate::strings::StoryStrings;
+use crate::ui::browser::chunks::CLASS_CHUNK;
+use crate::ui::browser::download;
+use crate::ui::model::my_story::{Story, check_size};
+use crate::ui::pages::class::CLASS_SLOT;
+use crate::ui::site::my_story;
+use js_sys::Uint8Array;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+pub fn save(lang: Lang) {
+    // The byte order mark makes old editors keep UTF-8.
+    download::save("netsplit-story.txt", &["\u{feff}", StoryStrings::of(lang).file_help, &my_story::text()].concat());
+}
+
+/// The story, and a remark if the file's encoding had to be guessed.
+pub async fn open(file: &File, lang: Lang) -> Result<(Story, Option<String>), String> {
+    let strings = StoryStrings::of(lang);
+    check_size(file.size() as usize, lang)?;
+    let (text, guess) = text_of(file).await.filter(|it| !it.0.starts_with("{\\rtf")).ok_or(strings.not_text)?;
+    let story = Some(Story::read(&text, lang)?).filter(|it| !it.moments.is_empty()).ok_or(strings.empty)?;
+    Ok((story, guess.map(|encoding| fill(strings.guessed, &[encoding]))))
+}
+
+async fn text_of(file: &File) -> Option<(String, Option<&'static str>)> {
+    let bytes = Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec();
+    if let Some(text) = str::from_utf8(&bytes).ok().filter(|_| !bytes.contains(&0)) {
+        return Some((text.to_owned(), None));
+    }
+    // The tables of other encodings are large, and the grader has them.
+    CLASS_CHUNK.fetch().await.ok()?;
+    (CLASS_SLOT.get()?.decode)(&bytes).map(|(text, guess)| (text.into_owned(), guess))
+}

@@ -1,0 +1,77 @@
+//! One moment in the editor's list: its picture, its words and its buttons.
+
+use super::editor::Change;
+use super::runs::replay;
+use crate::i18n::Lang;
+use crate::lessons::{abouts, position};
+use crate::scene::Point;
+use crate::session::Session;
+use crate::sim::Micros;
+use crate::strings::StoryStrings;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::model::my_story::Moment;
+use crate::ui::model::route::MY_STORY;
+use kit::board::{Board, Layout, Showing};
+use kit::session::Playable;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The size at which a picture is laid out, before it is scaled down.
+const STAGE: Point = Point { x: 720.0, y: 420.0 };
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub moment: Moment,
+    pub place: usize,
+    pub is_last: bool,
+    pub on: Callback<Change>,
+}
+
+fn picture(run: &dyn Session, has_numbers: bool, lang: Lang) -> String {
+    let card = run.story().iter().rposition(|card| has_numbers && card.reached.is_some());
+    let (staging, mut layout) =
+        (run.staging(Micros::ZERO, card.and_then(|it| run.card(it, lang)), lang), Layout::default());
+    layout.update(&staging, STAGE);
+    let now = run.status().now;
+    Board::new(staging, &layout, Showing { now, resting: true, lang, name_of: &|_| None }).still(now)
+}
+
+#[component]
+pub fn MomentRow(Props { moment, place, is_last, on }: &Props) -> Html {
+    let (lang, svg, place) = (use_prefs().lang(), use_state(AttrValue::default), *place);
+    let (strings, set) = (StoryStrings::of(lang), Rc::new(svg.setter()));
+    use_effect_with((moment.clone(), lang), move |(moment, _)| {
+        let (moment, row) = (moment.clone(), Rc::downgrade(&set));
+        spawn_local(async move {
+            let svg = replay(&moment, &row).await.map(|run| picture(&*run, moment.has_numbers, lang));
+            row.upgrade().inspect(|row| row.set(svg.unwrap_or_default().into()));
+        });
+        move || drop(set)
+    });
+    let name = |words: &str| format!("{words}: {}", moment.title);
+    let button = |words: &'static str, role: &'static str, change: Change, is_off: bool| {
+        html! {
+            <button type="button" class="btn" data-role={role} aria-label={name(words)} aria-disabled={is_off.to_string()}
+                onclick={on.reform(move |_| change.clone())}>{ words }</button>
+        }
+    };
+    let lesson = moment.lesson().and_then(position).map(|it| abouts()[it].title.get(lang));
+    html! {
+        <li class="my-story__moment">
+            <div class="stage" aria-hidden="true" translate="no">{ Html::from_html_unchecked((*svg).clone()) }</div>
+            <div>
+                <h2>{ place + 1 }{ ". " }{ &moment.title }{ " " }<small class="quiet">{ lesson }</small></h2>
+                <p>{ &moment.text }</p>
+                if !moment.question.is_empty() { <p><strong>{ &moment.question }</strong>{ " " }{ &moment.answer }</p> }
+                <div class="my-story__row">
+                    { button(strings.edit, "edit", Change::Edit(Some(place)), false) }
+                    { button(strings.earlier, "up", Change::Move(place, place.wrapping_sub(1)), place == 0) }
+                    { button(strings.later, "down", Change::Move(place, place + 1), *is_last) }
+                    { button(strings.delete, "delete", Change::Delete(place), false) }
+                    <a class="btn" href={format!("{MY_STORY}?at={}", place + 1)} aria-label={name(strings.present_here)}>{ strings.present_here }</a>
+                </div>
+            </div>
+        </li>
+    }
+}

@@ -1,0 +1,143 @@
+//! From a story's address to its presentation.
+//!
+//! `s=` has the story itself, and `n=` the number of one in the `course=` that follows. With neither, it is the story that the
+//! browser keeps. `at=` is the number of the moment.
+
+use super::runs::replay;
+use crate::homework::syllabus::Syllabus;
+use crate::i18n::{Lang, fill};
+use crate::session::STEPS_MAX;
+use crate::strings::StoryStrings;
+use crate::ui::browser::chunks::{Chunk, use_chunks};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::{site_url, texts};
+use crate::ui::lesson_page::LessonPage;
+use crate::ui::lesson_page::hosted::Host;
+use crate::ui::lesson_page::own_story::Presentation;
+use crate::ui::model::my_story::{Position, Story};
+use crate::ui::model::route::{LessonRoute, MY_STORY, asked};
+use crate::ui::model::run::{OpenedRun, cell};
+use crate::ui::site::my_story;
+use crate::ui::site::shell::Shell;
+use kit::session::Playable;
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// All runs of a story are in memory at once, so that the clicker never waits.
+const STORY_STEPS_MAX: u32 = 2 * STEPS_MAX;
+
+enum Source {
+    Browser,
+    Link(String),
+    Course { number: usize, query: String },
+}
+
+impl Source {
+    fn of(hash: &str) -> Self {
+        match (hash.split_once("course="), asked(hash, "s")) {
+            (Some((own, query)), _) => Self::Course {
+                number: asked(own, "n").and_then(|it| it.parse().ok()).unwrap_or(0),
+                query: query.to_owned(),
+            },
+            (None, Some(packed)) => Self::Link(packed.to_owned()),
+            (None, None) => Self::Browser,
+        }
+    }
+
+    fn story(&self, lang: Lang) -> Result<Story, String> {
+        match self {
+            Self::Browser => my_story::kept(lang),
+            Self::Link(packed) => Story::unpack(packed, lang),
+            Self::Course { number, query } => {
+                let stories = Syllabus::read(query).unwrap_or_default().own_stories;
+                Story::unpack(stories.get(number.wrapping_sub(1)).map_or("", |it| it), lang)
+            }
+        }
+    }
+
+    fn address(&self, at: usize) -> String {
+        match self {
+            Self::Browser => format!("{MY_STORY}?at={at}"),
+            Self::Link(packed) => format!("{MY_STORY}?at={at}&s={packed}"),
+            Self::Course { number, query } => format!("{MY_STORY}?at={at}&n={number}&course={query}"),
+        }
+    }
+
+    fn exit(&self) -> String {
+        match self {
+            Self::Browser => MY_STORY.to_owned(),
+            Self::Link(_) => "#/".to_owned(),
+            Self::Course { query, .. } => format!("#/course?{query}"),
+        }
+    }
+}
+
+#[component]
+pub fn Presenting() -> Html {
+    let (lang, source) = (use_prefs().lang(), use_memo((), |()| Source::of(&site_url::asked())));
+    let story = use_memo((), |()| source.story(lang));
+    let coming = use_chunks(&Vec::from_iter(story.iter().flat_map(Story::lessons).map(Chunk::Lesson)));
+    let prepared = use_state(|| None::<Result<Html, String>>);
+    let (set, exit) = (Rc::new(prepared.setter()), source.exit());
+    use_effect_with(coming.is_none(), move |has_lessons| {
+        let page = Rc::downgrade(&set);
+        if *has_lessons {
+            spawn_local(async move {
+                let result = prepare((*story).clone(), source, lang, &page).await;
+                page.upgrade().inspect(|page| page.set(Some(result)));
+            });
+        }
+        move || drop(set)
+    });
+    let content = match &*prepared {
+        Some(Ok(page)) => return html! { <Shell key="story" class="lesson lesson--own">{ page.clone() }</Shell> },
+        Some(Err(why)) => html! { <p class="notice notice--bad" role="alert">{ why }</p> },
+        None => coming.unwrap_or_else(|| html! { <p role="status">{ StoryStrings::of(lang).loading }</p> }),
+    };
+    html! { <Shell class="page">{ content }<p><a class="btn" href={exit}>{ lang.pick("Leave", "离开") }</a></p></Shell> }
+}
+
+async fn prepare<T>(
+    story: Result<Story, String>,
+    source: Rc<Source>,
+    lang: Lang,
+    page: &Weak<T>,
+) -> Result<Html, String> {
+    let (story, strings) = (story?, StoryStrings::of(lang));
+    let at = asked(&site_url::asked(), "at").and_then(|it| it.parse().ok()).unwrap_or(0);
+    let (mut runs, mut steps) = (Vec::new(), 0);
+    for moment in &story.moments {
+        let number = (runs.len() + 1).to_string();
+        let run = replay(moment, page).await.ok_or_else(|| fill(strings.run_refused, &[&number]))?;
+        steps += run.status().steps_known;
+        if steps > STORY_STEPS_MAX {
+            return Err(fill(strings.too_many_steps, &[&STORY_STEPS_MAX.to_string(), &number]));
+        }
+        runs.push(run);
+    }
+    // A card's prose decides which nodes its picture has. Without it the story still plays.
+    for lesson in story.lessons().into_iter().filter(|lesson| texts::known(lesson, lang).is_none()) {
+        texts::fetch(lesson, lang, false).await;
+    }
+    let first = runs.first().and_then(|run| run.fork()).ok_or(strings.empty)?;
+    // A run that comes with the route is somebody else's, so it leaves no trace in the reader's progress.
+    let route = LessonRoute { run: Some(story.moments[0].run.clone()), ..LessonRoute::start(first.about().id) };
+    let copy = story.clone();
+    let host = Host::from(Presentation {
+        position: Position::numbered(at, &story).into(),
+        is_full_screen: matches!(*source, Source::Browser).into(),
+        exit: source.exit(),
+        on_copy: matches!(*source, Source::Link(_)).then(|| Callback::from(move |_| edit_copy(&copy, lang))),
+        on_turn: Callback::from(move |at| site_url::replace(&source.address(at))),
+        story,
+        runs,
+    });
+    Ok(html! { <LessonPage {route} opened={OpenedRun(cell(first))} {host} /> })
+}
+
+fn edit_copy(story: &Story, lang: Lang) {
+    let replaces = my_story::kept(lang).map_or(true, |own| !own.moments.is_empty() && own != *story);
+    my_story::keep(story);
+    site_url::go_to(&format!("{MY_STORY}{}", if replaces { "?replaced=1" } else { "" }));
+}

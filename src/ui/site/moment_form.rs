@@ -1,0 +1,81 @@
+//! The form for the words of one moment of *My story*.
+
+use crate::i18n::fill;
+use crate::strings::StoryStrings;
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::model::my_story::{LINES_MAX, Moment, TEXT_CHARS_MAX};
+use std::cell::RefCell;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+pub const STYLE: &str = include_str!("../../../static/my-story.css");
+
+thread_local! {
+    /// A moment, and what was typed for it but not saved. A slip of the pointer closes a dialog.
+    static UNSAVED: RefCell<Option<(Moment, Moment)>> = const { RefCell::new(None) };
+}
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub moment: Moment,
+    /// The label of the button that saves.
+    pub action: &'static str,
+    /// It may refuse, with the reason.
+    pub on_save: Callback<Moment, Result<(), String>>,
+}
+
+#[component]
+pub fn MomentForm(props: &Props) -> Html {
+    let lang = use_prefs().lang();
+    let (strings, original) = (StoryStrings::of(lang), props.moment.clone());
+    let unsaved = || UNSAVED.with_borrow(Clone::clone).filter(|it| it.0 == original);
+    let draft = use_state(|| unsaved().map_or_else(|| original.clone(), |it| it.1));
+    let (error, has_question) = (use_state(|| None::<String>), *use_state(|| !draft.question.is_empty()));
+    let changing = |change: fn(&mut Moment, String)| {
+        let (draft, original) = (draft.clone(), original.clone());
+        Callback::from(move |event: InputEvent| {
+            let mut changed = (*draft).clone();
+            // A text area has the same property.
+            change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
+            UNSAVED.set(Some((original.clone(), changed.clone())));
+            draft.set(changed);
+        })
+    };
+    let line = |label: &'static str, value: &str, change| {
+        html! { <label class="field"><span>{ label }</span><input value={value.to_owned()} oninput={changing(change)} autocomplete="off" /></label> }
+    };
+    let submit = {
+        let (draft, error, on_save) = ((*draft).clone(), error.setter(), props.on_save.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let saved = draft.clone().checked(lang).and_then(|moment| on_save.emit(moment));
+            error.set(saved.map(|()| UNSAVED.set(None)).err());
+        }
+    };
+    html! {
+        <form class="moment-form" onsubmit={submit}>
+            <Sheet css={STYLE} />
+            { line(strings.title, &draft.title, |it, typed| it.title = typed) }
+            <label class="field">
+                <span>{ strings.text }</span>
+                <textarea rows="7" value={draft.text.clone()} oninput={changing(|it, typed| it.text = typed)} />
+                <small class="field__help">{ fill(strings.text_help, &[&LINES_MAX.to_string(), &TEXT_CHARS_MAX.to_string()]) }</small>
+            </label>
+            if original.has_numbers {
+                <label class="check">
+                    <input type="checkbox" checked={draft.has_numbers} oninput={changing(|it, _| it.has_numbers ^= true)} />
+                    <span>{ strings.numbers }</span>
+                </label>
+            }
+            <details open={has_question}>
+                <summary>{ strings.ask }</summary>
+                { line(strings.question, &draft.question, |it, typed| it.question = typed) }
+                { line(strings.answer, &draft.answer, |it, typed| it.answer = typed) }
+                { line(strings.reason, &draft.reason, |it, typed| it.reason = typed) }
+            </details>
+            if let Some(why) = &*error { <p class="notice notice--bad" role="alert">{ why }</p> }
+            <button type="submit" class="btn btn--primary">{ props.action }</button>
+        </form>
+    }
+}

@@ -1,0 +1,97 @@
+// My story: collecting moments, editing them, and presenting them from a link, a file or a course.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { findings } from './access.mjs';
+import { LAPTOP, PHONE } from './browser.mjs';
+
+const HALL = { width: 1280, height: 720, clock: true };
+const MARKUP = '<img src=x> & "so" on';
+const titles = (page) => page.$$eval('.my-story__moment [data-role=edit]', (all) => all.map((it) => it.ariaLabel.replace('Edit: ', '')));
+const openFile = (page, buffer) => page.locator('input[type=file]').setInputFiles({ name: 'week.txt', mimeType: 'text/plain', buffer });
+
+/** Adds the moment of a card, and returns the digest of its run. */
+async function add(lesson, address, fields) {
+  const { page } = lesson;
+  await lesson.reopen(`#/lesson/${address}`);
+  await (await lesson.unfold('menu')).getByRole('button', { name: 'Add to my story' }).click();
+  await page.getByText('Ask a question').click();
+  for (const [name, words] of Object.entries(fields)) await page.locator('dialog').getByRole('textbox', { name }).fill(words);
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.locator('[data-role=added]').waitFor();
+  return (await lesson.status()).digest;
+}
+
+async function press(lesson, key) {
+  await lesson.page.keyboard.press(key);
+  await lesson.rendered();
+}
+
+export default {
+  async 'moments of two lessons are put in order, and presented from their link in another browser'(visits) {
+    const teacher = await visits.visit({ ...LAPTOP, path: '#/story' });
+    const leader = await add(teacher, 'raft?card=leader', { Title: 'Leader' });
+    const lost = await add(teacher, 'retry?card=lost-reply', { Title: 'Lost', Sentences: MARKUP, Question: 'Again?', Answer: 'Yes', Reason: 'A key.' });
+    const last = await add(teacher, 'retry?card=last', { Title: 'Last' });
+    await teacher.page.getByRole('link', { name: 'Open my story' }).click();
+    await teacher.page.getByLabel('Move down: Leader').press('Enter');
+    await press(teacher, 'Enter');
+    assert.deepEqual(await titles(teacher.page), ['Lost', 'Last', 'Leader'], 'the focus follows the moment');
+    assert.deepEqual(await findings(teacher.page), []);
+
+    const link = await teacher.page.getByLabel('Link to the story').inputValue();
+    const hall = await visits.visit({ ...HALL, path: link.slice(link.indexOf('#')) });
+    const { page } = hall;
+    const caption = async () => (await page.innerText('.hall__caption')).split(/\n+/);
+    await page.locator('[data-role=slide]').waitFor();
+    await press(hall, 'PageDown');
+    await hall.until({ digest: lost });
+    assert.deepEqual(await caption(), ['Lost', MARKUP]);
+    assert.equal(await page.locator('.pin').count(), 1, 'one line has one number');
+    assert.deepEqual(await findings(page), []);
+    await press(hall, 'ArrowRight');
+    assert.deepEqual(await caption(), ['Again?']);
+    await press(hall, 'PageDown');
+    assert.deepEqual(await caption(), ['Again?', 'Yes', 'A key.']);
+    await press(hall, 'PageDown');
+    await page.locator('[data-playing=true]').waitFor();
+    await hall.skipTo('.hall__caption li');
+    await hall.until({ digest: last });
+    await press(hall, 'PageDown');
+    await hall.until({ digest: leader });
+    await page.reload();
+    await hall.until({ digest: leader });
+    await hall.menu('node-0', 'Crash');
+    await page.locator('[data-role=to-story]').click();
+    await hall.until({ digest: leader });
+    await press(hall, 'PageDown');
+    assert.deepEqual(await page.locator('[data-role=slide] li').allTextContents(), ['Lost', 'Last', 'Leader']);
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => !key.endsWith('coached'))), []);
+  },
+
+  async 'its file opens in any encoding, a damaged one changes nothing, and a course has it without a task'(visits) {
+    const teacher = await visits.visit({ ...PHONE, path: '#/story' });
+    const { page } = teacher;
+    const digest = await add(teacher, 'retry?card=lost-reply', { Title: 'Lost', Sentences: 'One.' });
+    await page.getByRole('link', { name: 'Open my story' }).click();
+    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByText('Save as a file').click()]);
+    const text = await readFile(await saved.path(), 'utf8');
+    await openFile(page, Buffer.from(text.replace('Text:', 'Txet:')));
+    assert.match(await page.getByRole('alert').innerText(), /^week.txt was not opened.* Line 7: /);
+    assert.deepEqual(await titles(page), ['Lost']);
+    await openFile(page, Buffer.from(text.replace('Lost', '丢失'), 'utf16le'));
+    await page.getByLabel('Edit: 丢失').waitFor();
+    await openFile(page, Buffer.from(text.slice(text.indexOf('Format')).replace('Lost', 'Réponse égarée'), 'latin1'));
+    await page.getByText('read as windows-1252').waitFor();
+    await page.getByLabel('Delete: Réponse égarée').click();
+    await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('link', { name: 'Put it in a course' }).click();
+    await page.getByText('Its tasks: 0.').waitFor();
+    await page.getByRole('link', { name: 'Open the course' }).click();
+    await page.getByRole('link', { name: 'Réponse égarée' }).click();
+    await page.locator('[data-role=onward]').click();
+    await teacher.until({ digest });
+    await page.getByRole('link', { name: 'End presenting' }).click();
+    await page.locator('html:not(.presenter) [data-role=own-stories]').waitFor();
+  },
+};
