@@ -13,9 +13,8 @@ pub const AREA: Area = Area { at: Point { x: 195.0, y: 70.0 }, size: Point { x: 
 const MIDDLE: f64 = 195.0;
 const REACH: f64 = 165.0;
 const AXIS: f64 = 120.0;
-/// The axis spans this to each side, with one row or with two; or else twice as much, and so on. A story's interval
-/// thus widens on one scale.
-const SCALES_MS_MIN: [i64; 2] = [300, 100];
+/// The axis spans this to each side, with one row or with two; or else twice as much, and so on.
+const SCALES_MS_MIN: [i64; 2] = [150, 100];
 /// The radius of the circle that a card draws round a place.
 const PINNED: f64 = 9.0;
 const WRONG: Tint = Tint(6);
@@ -83,9 +82,9 @@ impl Chart {
     /// A row's error and the ends of its interval. Of two rows, each says how far ahead its next stamp would be.
     fn labels(&self, row: &Row, tint: Tint, lang: Lang) -> Vec<Mark> {
         let Point { x, y } = self.at(row.id, row.error);
-        // Near the dot, but clear of the line of true time.
+        // Two rows have headings. A single one has its words near the dot, but clear of the line of true time.
         let (place, align) = match (self.has_two_rows, row.error < 0) {
-            (true, _) => ((MIDDLE - 24.0, y - 14.0), Align::End),
+            (true, _) => ((12.0, y - 14.0), Align::Start),
             (false, true) => (((x + 42.0).min(MIDDLE - 4.0), y + 26.0), Align::End),
             (false, false) => (((x - 42.0).clamp(MIDDLE + 4.0, 260.0), y + 26.0), Align::Start),
         };
@@ -121,10 +120,10 @@ impl Chart {
             if let Some(((from, to), ahead)) = row.interval.zip(row.stamp).filter(|it| it.1.abs() <= scale) {
                 let Point { x, y } = self.at(row.id, ahead);
                 marks.push(bar(Point { x, y }, 2.5, 24.0, colour(row.id), true));
-                // Its label stands beside the interval, beyond a pin's circle.
+                // Its label stands beside the interval, beyond a pin's circle and below its number.
                 let side = [(ahead >= to, x + 16.0, Align::Start), (ahead <= from, x - 16.0, Align::End)];
                 if let Some((_, x, align)) = side.into_iter().find(|it| it.0 && (55.0..340.0).contains(&it.1)) {
-                    marks.push(Mark::label((x, y + 4.0), align, say!(lang, "stamp", "时间戳"), colour(row.id)));
+                    marks.push(Mark::label((x, y + 12.0), align, say!(lang, "stamp", "时间戳"), colour(row.id)));
                 }
             }
         }

@@ -215,6 +215,8 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
         let mut fact = Fact::new("part", "", vec![owns, chip(key)]);
         fact.durable = has(slot);
         facts.show(fact);
+    } else if has(slot) && next.is_none() && !replicas.is_empty() && !replicas.contains(&id) {
+        facts.show(part("extra", "多余").on_disk());
     } else if has(slot) {
         facts.show(part("copy", "副本").on_disk());
     } else if replicas.contains(&id) && world.slots().iter().any(has) {

@@ -15,11 +15,6 @@ const SHOWN: Micros = Micros::from_s(90);
 /// The height of a line that counts all users. A line at the very top would be clipped.
 const HEIGHT: f64 = 0.9;
 
-/// The place of the failed visits among the lines.
-pub const FAILURES: usize = 0;
-/// The place of the users sent to B.
-pub const SENT_TO_B: usize = 1;
-
 /// Counts the users sent to A, the users sent to B, and the users without a page.
 fn read(world: &World<Dns>) -> Sample {
     let mut counts = [0; 3];

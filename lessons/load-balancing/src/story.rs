@@ -75,11 +75,6 @@ fn others(seen: &Seen<'_, Balancing>, one: NodeId) -> Vec<NodeId> {
     seen.world.protocol().server_ids().filter(|id| *id != one).collect()
 }
 
-/// The share of one server, and those that it is compared with.
-fn compared(seen: &Seen<'_, Balancing>, one: NodeId) -> Option<Subject> {
-    seen.facts(&[vec![one], others(seen, one)].concat(), "share")
-}
-
 fn failures(world: &Site, lang: Lang) -> String {
     let [ended, failed, _] = totals(world);
     say!(lang, "{failed} of {ended} requests failed", "{ended} 个请求中 {failed} 个失败")

@@ -83,6 +83,16 @@ fn client_facts(client: &Client, lang: Lang, facts: &mut NodeFacts) {
         let replies = [Value::A, Value::B].map(|value| format!("{value:?}: {}", client.replies.count(value)));
         [row(lang.pick("replies", "答复数"), replies.join(", "), false)]
     });
+    if let Some(value) = client.result {
+        let count = client.replies.count(value);
+        let (words, tint) = chip(value);
+        let count = if count == 1 {
+            say!(lang, "1 reply", "1 个答复")
+        } else {
+            say!(lang, "{count} replies", "{count} 个答复")
+        };
+        facts.show(Fact::new("replies", "", vec![Piece::Words(count), Piece::Chip(words, tint)]));
+    }
     if !client.has_asked {
         let requests = [Value::A, Value::B].map(chip).map(|(words, tint)| Piece::Chip(words, tint));
         facts.show(Fact::new("requests", lang.pick("has", "请求"), Vec::from(requests)));

@@ -1,8 +1,8 @@
 //! The numbers under the stage, drawn: lines over time, or bars that fill. It is part of the panels' chunk; the page
 //! keeps the room for it.
 
-use crate::scene::{Chart, ChartBar, ChartLine, ChartPlot, Stretch, Stroke};
-use crate::session::short;
+use crate::scene::{Chart, ChartBar, ChartLine, ChartPlot, Stretch, Stroke, decimal};
+use crate::sim::Micros;
 use crate::ui::stage::px;
 use yew::prelude::*;
 
@@ -38,10 +38,14 @@ pub fn ChartView(props: &Props) -> Html {
             <p>{ chart.title }</p>
             { plot }
             if matches!(chart.plot, ChartPlot::Lines(_)) {
-                <div class="chart__times"><span>{ short(props.window.from) }</span><span>{ short(props.window.from + props.window.span) }</span></div>
+                <div class="chart__times"><span>{ seconds(props.window.from) }</span><span>{ seconds(props.window.from + props.window.span) }</span></div>
             }
         </figure>
     }
+}
+
+fn seconds(at: Micros) -> String {
+    format!("{} s", decimal(at.0 as f64 / 1e6, if at.0 < 1_000_000 { 3 } else { 1 }))
 }
 
 /// The numbers of the sentences about the line or bar at a place.

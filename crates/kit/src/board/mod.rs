@@ -113,6 +113,7 @@ type Messages<'a> = (&'a [SceneMessage], &'a [Option<Capsule>]);
 
 /// What only a card or a run that stands still needs. As a table, it stays out of the page's first load.
 struct Still {
+    choose_labels: fn(&mut Card, &Layout),
     trails: fn(&mut Traffic, &Staging, &mut Svg) -> Rc<str>,
     name: fn(&[Candidate], &Staging, &mut Vec<MessageId>) -> Vec<MessageId>,
     rest_all: fn(&mut Traffic, Messages, &[MessageId], &Staging, &mut [Courier]),
@@ -120,6 +121,7 @@ struct Still {
 }
 
 static STILL: Still = Still {
+    choose_labels: trails::choose_labels,
     trails: |traffic, staging, notes| traffic.trails(staging, notes),
     name: resting::name,
     rest_all: |traffic, messages, leading, staging, couriers| traffic.rest_all(messages, leading, staging, couriers),
@@ -160,7 +162,10 @@ impl Board {
         let mut staging = staging;
         layout.place(&mut staging.scene);
         let concerned = staging.card.as_ref().map(|card| card.concerned(&staging.scene));
-        let card = staging.card.take().unwrap_or_default();
+        let mut card = staging.card.take().unwrap_or_default();
+        if let Some(still) = still {
+            (still.choose_labels)(&mut card, layout);
+        }
         let mut notes = Svg::default();
         board.room.inks = layout.backdrop_inks();
         let mut verdicts = lamps::draw(&staging.lamps, layout, &mut board.room);

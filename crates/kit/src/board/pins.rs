@@ -68,7 +68,9 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Room, no
                 .collect();
             disc(*own, &EDGES, room, &others)
         };
-        let found = is_fact.then(|| place(ENDS)).flatten().or_else(apart).or_else(|| place(&EDGES));
+        let off_tips = || disc(*areas.first()?, ENDS, room, &[&others[..], &room.tips[..]].concat());
+        let found =
+            is_fact.then(|| off_tips().or_else(|| place(ENDS))).flatten().or_else(apart).or_else(|| place(&EDGES));
         if found.is_none() {
             room.missing.push(format!("pin {number} has no place"));
         }

@@ -68,7 +68,8 @@ impl Traffic<'_> {
                     let leads = leads || trail.is_some_and(|trail| self.leads(trail));
                     let bare = self.bare(message, capsule.as_ref(), staging);
                     if trail.is_some_and(|trail| !self.has_words(trail)) {
-                        courier.look.face = bare.clone();
+                        // Its arrow is there, and a sign on each of many would be a heap.
+                        courier.look.face = Face::Dot;
                     }
                     // Of two on one way, the one that arrives first stays ahead.
                     let follows = |it: &SceneMessage| {

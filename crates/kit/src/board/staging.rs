@@ -162,7 +162,7 @@ impl Card {
         for pin in self.pins.iter().flatten() {
             match pin {
                 Subject::Nodes(nodes) | Subject::Facts(nodes, _) => all.extend(nodes),
-                Subject::Set(set) => all.extend(scene.sets.get(*set).map_or(&[][..], |set| &set.nodes)),
+                Subject::Set(_) => scene.sets.iter().for_each(|set| all.extend(&set.nodes)),
                 Subject::Cells(cells) => all.extend(cells.iter().map(|(id, _)| id)),
                 Subject::Link(a, b) => all.extend([a, b]),
                 Subject::Links(links) => links.iter().for_each(|(a, b)| all.extend([a, b])),

@@ -1,17 +1,41 @@
 //! The ways that the messages of a card took, and what became of them.
 
+use super::layout::Layout;
 use super::room::Target;
-use super::staging::{Ending, Staging, Trail};
+use super::staging::{Card, Ending, Staging, Trail};
 use super::svg::{Font, Svg, at, cross, curve, head, segment, tinted};
 use super::traffic::Traffic;
-use crate::scene::{Area, Way};
+use crate::scene::{Area, Subject, Way};
 use engine::i18n::Lang;
 use engine::internal::words::loss_words;
-use engine::sim::LossReason;
+use engine::sim::{LossReason, RecordId};
 use std::rc::Rc;
 
 /// A card with at most so many trails labels each of them.
 const REPEATS_MAX: usize = 3;
+
+/// On a shorter arrow a label and its number would cover the arrow, and those beside it.
+const ROOMY_PX: f64 = 190.0;
+
+/// Moves the number of a sentence from a short arrow to the longest of its messages that says the same.
+pub(super) fn choose_labels(card: &mut Card, layout: &Layout) {
+    let trail = |sent: &RecordId| card.trails.iter().find(|trail| trail.sent == *sent);
+    let length = |trail: &Trail| {
+        let way = layout.lane(trail.from, trail.to);
+        way.from.distance(way.to)
+    };
+    for pin in &mut card.pins {
+        let Some(Subject::Messages(all)) = pin else { continue };
+        let Some(first) = all.first().and_then(trail).filter(|it| length(it) < ROOMY_PX) else { continue };
+        let mut best = (0, length(first) * 1.25);
+        for (place, other) in all.iter().enumerate().filter_map(|(place, sent)| Some((place, trail(sent)?))) {
+            if (&other.capsule, other.ending) == (&first.capsule, first.ending) && length(other) > best.1 {
+                best = (place, length(other));
+            }
+        }
+        all.swap(0, best.0);
+    }
+}
 
 impl Traffic<'_> {
     /// Draws the trails. Gives their lines, and writes their labels on `notes`.
@@ -64,10 +88,10 @@ impl Traffic<'_> {
         lines.close();
     }
 
-    /// Whether a message is the first of a pin, or says what no earlier one of the card does. Its words must be seen.
+    /// Whether a message is the first of a pin, or says what no pinned or earlier one does. Its words must be seen.
     pub(super) fn leads(&self, trail: &Trail) -> bool {
         let says = |other: &&Trail| (&other.capsule, &other.glyph) == (&trail.capsule, &trail.glyph);
-        let first = self.card.trails.iter().find(says);
+        let first = self.card.trails.iter().filter(says).min_by_key(|it| !self.card.is_pinned(it.sent));
         first.is_some_and(|first| first.sent == trail.sent) || self.card.is_pinned(trail.sent)
     }
 

@@ -147,7 +147,8 @@ fn states(sketch: &mut Sketch, lane: &Lane, id: usize, has_line: bool, words: Op
         if let Some(lang) = words.filter(|_| has_line || x < NOW) {
             sketch.text(NOW + 30, y + 19, Align::End, lang.pick(en, zh), tint);
         }
-        sketch.sight(Sight::Work(id), x.clamp(NOW - 116, NOW - 46), y, 10.0);
+        let (middle, radius) = if x == NOW { (NOW, 12.0) } else { (x.clamp(NOW - 116, NOW - 46), 10.0) };
+        sketch.sight(Sight::Work(id), middle, y, radius);
     }
     for &(x, state) in &lane.states {
         let (en, zh, tint) = match x {

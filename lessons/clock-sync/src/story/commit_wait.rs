@@ -16,9 +16,7 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("stamps", everybody_runs).pins(|seen| vec![seen.node(CLIENT), seen.nodes(&[S1, S2]), seen.node(TIME)]),
     Card::new("unequal", |world, _| interval(world, S1).and(interval(world, S2)).is_some()).act(synchronise_both).pins(
-        |seen| {
-            vec![seen.timed(seen.between(S1, TIME)), charted(seen, Chart::latest, S1), charted(seen, Chart::latest, S2)]
-        },
+        |seen| vec![seen.timed(seen.between(S1, TIME)), charted(seen, Chart::latest, S1), seen.fact(S2, "bound")],
     ),
     Card::new("stamped", |world, _| has_stamped_first(world))
         .act(write_twice)

@@ -38,7 +38,7 @@ const CARDS: &[Card] = &[
     Card::new("drifts", |_, step| step.iter().any(|it| matches!(it.what, What::Lost { .. })))
         .act(cut_and_drift)
         .skimmed()
-        .pins(|seen| vec![seen.between(S1, TIME), charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
+        .pins(|seen| vec![seen.links(&[S1], &[TIME]), charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
 ];
 
 const BEHIND_US: i64 = 500_000;

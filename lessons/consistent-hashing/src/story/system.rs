@@ -1,8 +1,8 @@
 //! A whole system: keys have replicas, a node joins, and a read survives the crash of its key's owner.
 
 use super::{
-    Card, HANDED_OVER, STORY_KEY, Script, all_members, changed_owners, client_asks, every_key_stored, keys_and_members,
-    latest_write, member_ids, members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfers,
+    Card, HANDED_OVER, STORY_KEY, Script, changed_owners, client_asks, every_key_stored, keys_and_members,
+    members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfers,
 };
 use crate::backdrop::story_key;
 use crate::outlook::has;
@@ -29,23 +29,21 @@ pub const SCRIPT: Script = Script::new(
 .fallback_pin(middle);
 
 const CARDS: &[Card] = &[
-    Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
-        vec![all_members(seen), seen.at_end(story_key()), seen.facts(owner_and_copies(seen.world).0, "part")]
-    }),
+    Card::new("ring", on_note!(Note::Commits(_)))
+        .pins(|seen| vec![middle(seen), seen.at_end(story_key()), seen.facts(owner_and_copies(seen.world).0, "part")]),
     Card::new("write", is_passed_on)
         .act(|world| client_asks(world, Request::Do(Op::Put(STORY_KEY, 1))))
-        .pins(|seen| vec![latest_write(seen), stores(seen), seen.facts(key_replicas(seen.world), "part")]),
+        .pins(|seen| vec![seen.facts(key_replicas(seen.world), "part"), holders(seen), stores(seen)]),
     Card::new("fill", every_key_stored).act(|world| client_asks(world, Request::Fill)).skimmed().pins(keys_and_members),
     Card::new("join", on_note!(Note::Proposes(_))).act(take_one_in).pins(|seen| {
         let prepare = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Prepare { .. }));
         vec![seen.node(newcomer(seen)), prepare, middle(seen)]
     }),
     Card::new("handover", on_note!(Note::TookOver(..)))
-        .pins(|seen| vec![transfers(seen), seen.fact(newcomer(seen), "missing")]),
+        .pins(|seen| vec![outer_transfers(seen), seen.fact(newcomer(seen), "missing")]),
     Card::new("commit", on_note!(Note::Commits(_)))
         .pins(|seen| {
-            let members = member_ids(seen);
-            let ring = seen.messages(|it| members.contains(&it.to) && matches!(it.payload, Message::Ring(_)));
+            let ring = seen.fact(seen.world.protocol().keeper(), "ring");
             vec![seen.fact(newcomer(seen), "keys"), ring, middle(seen)]
         })
         .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
@@ -71,6 +69,17 @@ fn key_replicas(world: &World<Ch>) -> &[NodeId] {
 fn owner_and_copies(world: &World<Ch>) -> (&[NodeId], &[NodeId]) {
     let replicas = key_replicas(world);
     replicas.split_at(replicas.len().min(1))
+}
+
+/// The nodes that have the story's key.
+fn holders(seen: &Seen<'_, Ch>) -> Option<Subject> {
+    seen.nodes(&Vec::from_iter(seen.world.ids().filter(|id| has(seen.world, *id, STORY_KEY))))
+}
+
+/// The transfers from the two ends of the upper row. The labels of all five would hide their arrows.
+fn outer_transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
+    let outer = seen.messages(|it| matches!((it.from.0, it.payload), (0 | 3, Message::Transfer(..))));
+    outer.or_else(|| transfers(seen))
 }
 
 fn stores(seen: &Seen<'_, Ch>) -> Option<Subject> {

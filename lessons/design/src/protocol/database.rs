@@ -13,8 +13,8 @@ use engine::sim::{Cx, Micros, NodeId};
 use std::collections::VecDeque;
 
 /// The mean time of a piece of work.
-const SMALL_WORK: Micros = Micros::from_ms(40);
-const LARGE_WORK: Micros = Micros::from_ms(12);
+pub(crate) const SMALL_WORK: Micros = Micros::from_ms(40);
+pub(crate) const LARGE_WORK: Micros = Micros::from_ms(12);
 const SHIP_EVERY: Micros = Micros::from_s(1);
 const SHIPMENT_MAX: usize = 256;
 const BEAT_EVERY: Micros = Micros::from_ms(200);

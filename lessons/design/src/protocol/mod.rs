@@ -40,7 +40,7 @@ mod users;
 
 pub(crate) use balancer::Balancer;
 pub(crate) use cache::{Cache, PAGES};
-pub(crate) use database::Database;
+pub(crate) use database::{Database, LARGE_WORK, SMALL_WORK};
 pub(crate) use design::{Backup, Checks, Design, Part, Payment, Retries, Standby};
 pub(crate) use message::{Call, Entry, Message, Note, ORDER_EVERY, Request, Timer, Wait, is_order};
 pub(crate) use orders::Orders;

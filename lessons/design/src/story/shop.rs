@@ -42,18 +42,16 @@ const CARDS: &[Card] = &[
         .skimmed()
         .pins(|seen| {
             let request = seen.message(|it| it.arrived && it.from == USERS);
-            let lookups = seen.messages(|it| it.arrived && matches!(it.payload, Message::Get(..)));
-            let at_end = |subject: Option<Subject>| seen.at_end(subject?);
-            vec![at_end(request), at_end(lookups).or(cached(seen)), seen.fact(PRIMARY, "queue")]
+            vec![request.and_then(|it| seen.at_end(it)), cached(seen), seen.fact(PRIMARY, "limit")]
         }),
     Card::new("no-cache", |world, _| books::waiting(world) >= BACKLOG)
         .act(crash_cache)
         .skimmed()
-        .pins(|seen| vec![seen.node(cache_or_primary(seen)), seen.fact(PRIMARY, "queue"), queues(seen)]),
+        .pins(|seen| vec![seen.node(cache_or_primary(seen)), seen.fact(PRIMARY, "limit"), queues(seen)]),
     Card::new("retries", |world, _| pages(world) >= Some(30))
         .act(restart_cache)
         .skimmed()
-        .pins(|seen| vec![cached(seen), queues(seen), seen.node(USERS)]),
+        .pins(|seen| vec![cached(seen), queues(seen), retry(seen).or(seen.node(USERS))]),
     Card::new("storm", |world, _| is_storm(world) && books::waiting(world) >= 600)
         .skimmed()
         .pins(|seen| vec![seen.chart(SENT), queues(seen), seen.chart(SERVED)])
@@ -70,6 +68,11 @@ fn cached(seen: &Seen<'_, Shop>) -> Option<Subject> {
 
 fn queues(seen: &Seen<'_, Shop>) -> Option<Subject> {
     seen.facts(&books::servers(seen.world), "queue")
+}
+
+fn retry(seen: &Seen<'_, Shop>) -> Option<Subject> {
+    let is_retry = |message: &Message| matches!(message, Message::Ask(call, _) if call.attempt > 1);
+    seen.at_end(seen.message(|it| it.arrived && it.from == USERS && is_retry(it.payload))?)
 }
 
 fn served_or_none(world: &ShopWorld, lang: Lang) -> String {

@@ -2,7 +2,9 @@
 
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
-use crate::protocol::{GAP, Node, PRIMARY, Part, RUSH_TIMES, Server, Timer, USERS, WORKERS, Wait, is_order};
+use crate::protocol::{
+    GAP, LARGE_WORK, Node, PRIMARY, Part, RUSH_TIMES, SMALL_WORK, Server, Timer, USERS, WORKERS, Wait, is_order,
+};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
@@ -81,17 +83,28 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     } else {
         lang.pick("served lately", "近期得到服务")
     };
+    // Only requests that have ended are counted, so the share still looks good while a backlog builds up.
+    let is_outdated = in_all.is_none() && books::backlog(world).is_some() && matches!(served, Piece::Good(_));
+    if is_outdated {
+        new_requests(world, lang, facts);
+    }
     facts.show_as("served", Fact::new("served", label, vec![served]));
+    if !is_outdated {
+        new_requests(world, lang, facts);
+    }
+    facts.inspect(|| {
+        let open = books::users(world).map_or(0, |users| users.open.len());
+        [row("open", open.to_string(), false), row("confirmed", books::confirmed(world).count().to_string(), true)]
+    });
+}
+
+fn new_requests(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     let disk = books::disk(world, USERS);
     if books::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open) {
         let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
         let rate = u64::from(times) * 1_000_000 / GAP.0;
         facts.show(Fact::words("rate", lang.pick("new requests", "新请求"), say!(lang, "{rate}/s", "{rate} 个/秒")));
     }
-    facts.inspect(|| {
-        let open = books::users(world).map_or(0, |users| users.open.len());
-        [row("open", open.to_string(), false), row("confirmed", books::confirmed(world).count().to_string(), true)]
-    });
 }
 
 /// A busy worker has the colour of the part that it waits for.
@@ -157,9 +170,12 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         };
         facts.show(Fact::new("followed", label, vec![Piece::Chip(followed.to_string(), ORDER)]).on_disk());
     }
-    // It comes last, so that a plate of one row shows it only at a card. The first piece of work is being done.
+    // These come last, so that a plate of one row shows them only at a card. The first piece of work is being done.
     if let Some(it) = running {
         facts.show(queue(it.work.len().saturating_sub(1), lang));
+        let work = if world.protocol().design.is_database_large { LARGE_WORK } else { SMALL_WORK };
+        let limit = 1_000_000 / work.0;
+        facts.show(Fact::words("limit", lang.pick("limit", "上限"), say!(lang, "{limit}/s", "{limit}/秒")));
     }
     facts.inspect(|| {
         let waiting = running.map_or(0, |it| it.work.len());

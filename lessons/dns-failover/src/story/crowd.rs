@@ -3,7 +3,6 @@
 use super::{A, B, Card, LOW_TTL_S, NEXT_VISITS, Script, each, edit, for_users, ids, is_served, point_to_b};
 use super::{users_served, yes_or_no};
 use crate::DnsLesson as This;
-use crate::chart::{FAILURES, SENT_TO_B};
 use crate::parts::{all_at, is_in_sync, local_us, points_to_b, resolver, zone};
 use crate::protocol::{Ask, Dns, Job, PRIMARY, Site};
 use engine::sim::{Input, World};
@@ -29,11 +28,11 @@ const CARDS: &[Card] = &[
     Card::new("drained", |world, _| all_at(world, Site::B))
         .act(point_to_b)
         .skimmed()
-        .pins(|seen| vec![each(seen, Job::NameServer, "record"), seen.chart(SENT_TO_B), seen.node(A)]),
+        .pins(|seen| vec![each(seen, Job::NameServer, "record"), for_users(seen, &[B], "users"), seen.node(A)]),
     Card::new("retired", |world, step| is_down(world, A) && is_served(world, step))
         .act(|world| crash(world, A))
         .skimmed()
-        .pins(|seen| vec![seen.node(A), seen.chart(FAILURES), each(seen, Job::NameServer, "ttl")])
+        .pins(|seen| vec![seen.node(A), for_users(seen, &[B], "users"), each(seen, Job::NameServer, "ttl")])
         .replay(given!["min_ttl_s" = 45], NEXT_VISITS, users_served),
 ];
 

@@ -4,7 +4,6 @@ use super::{
     A, B, Card, NEXT_VISITS, Script, answered, each, for_users, ids, is_served, r1, users_served, visit, yes_or_no,
 };
 use crate::DnsLesson as This;
-use crate::chart::FAILURES;
 use crate::parts::{Step, all_at, is_in_sync, outcome, points_to_b, user};
 use crate::protocol::{Data, Dns, Job, Message, Name, Note, Outcome as Visit, Site};
 use engine::i18n::{Lang, Text, say};
@@ -65,11 +64,7 @@ const CARDS: &[Card] = &[
         })
         .replay(given!["ttl_s" = 0], NEXT_VISITS, users_served),
     Card::new("moved", |world, _| all_at(world, Site::B)).skimmed().pins(|seen| {
-        vec![
-            each(seen, Job::Resolver, "cache"),
-            seen.facts(&[ids(seen, Job::User), vec![B]].concat(), "page"),
-            seen.chart(FAILURES),
-        ]
+        vec![each(seen, Job::Resolver, "cache"), seen.facts(&[ids(seen, Job::User), vec![B]].concat(), "page")]
     }),
 ];
 

@@ -1,8 +1,6 @@
 //! Four policies choose a server for each request, and differ in the queues that they leave.
 
-use super::{
-    A_WHILE, Card, S1, S2, SAMPLE, Script, b1, compared, failures, instruct, of_servers, picks, share, shares, strikes,
-};
+use super::{A_WHILE, Card, S1, S2, SAMPLE, Script, b1, failures, instruct, of_servers, picks, share, shares, strikes};
 use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer, chosen, next_pair, totals};
 use crate::protocol::{self, Ask, Balancing, ERRORS_MAX, Message, Node, Note, Policy, QUICK_ERROR, RECENT};
@@ -45,12 +43,12 @@ const CARDS: &[Card] = &[
     Card::new("least", |world, _| has_run(world, Policy::Least, SAMPLE) && !is_well(world, S3))
         .act(slow_down)
         .skimmed()
-        .pins(|seen| vec![rule(seen), seen.node(S3), compared(seen, S3)])
+        .pins(|seen| vec![of_servers(seen, "open"), seen.node(S3), seen.fact(S3, "share")])
         .replay(given!["variant" = "stale-load"], A_WHILE, failures),
     Card::new("weights", shows_weights)
         .act(|world| switch(world, Policy::RoundRobin).or_else(|| instruct(world, Ask::Weight(S1, 5))))
         .skimmed()
-        .pins(|seen| vec![seen.fact(b1(seen), "rule"), seen.fact(S1, "share")]),
+        .pins(|seen| vec![seen.fact(b1(seen), "rule"), of_servers(seen, "share")]),
 ];
 
 const SLOW: NodeFault = NodeFault::Slow(Micros::from_ms(500));

@@ -1,8 +1,7 @@
 //! Probes find a crashed server, miss one that fails quickly, and condemn all when the database is down.
 
 use super::{
-    A_WHILE, Card, S1, S2, SAMPLE, Script, b1, compared, failures, instruct, of_servers, others, picks, share, shares,
-    strikes,
+    A_WHILE, Card, S1, S2, SAMPLE, Script, b1, failures, instruct, of_servers, others, picks, share, shares, strikes,
 };
 use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer};
@@ -38,7 +37,7 @@ const CARDS: &[Card] = &[
     Card::new("favourite", |world, _| lies(world) && is_unguarded(world) && picks(world) >= SAMPLE)
         .act(mislead)
         .skimmed()
-        .pins(|seen| vec![seen.fact(b1(seen), "checks"), result(seen, Outcome::Error), compared(seen, S2)]),
+        .pins(|seen| vec![of_servers(seen, "probes"), result(seen, Outcome::Error), seen.fact(S2, "share")]),
     Card::new("ejected", on_note!(Note::Ejected(S2, _)))
         .act(|world| instruct(world, Ask::Passive(true)))
         .skimmed()

@@ -106,7 +106,9 @@ fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
     facts.extend((servers <= ROOMY).then(|| Fact::words("open", label, open.to_string())));
     let total = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
     let share = format!("{}%", (it.picked * 100 + total / 2) / total.max(1));
-    if total >= PICKS_MIN || world.protocol().settings.check == Check::Off {
+    // With most servers down, the shares tell of the time before.
+    let is_outdated = crate::parts::balancer(world).is_some_and(|it| world.protocol().too_few(it));
+    if (total >= PICKS_MIN && !is_outdated) || world.protocol().settings.check == Check::Off {
         facts.push(Fact::words("share", lang.pick("share", "份额"), share));
     }
     let queue = match server.queue.len() {

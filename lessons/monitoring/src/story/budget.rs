@@ -12,11 +12,6 @@ use kit::{given, inputs, question, told, track};
 pub const SCRIPT: Script =
     Script::new("budget", track!("An error budget", "错误预算", ["mode" = "budget"]), CARDS, questions);
 
-/// The place of the long window among the chart's lines.
-const LONG: usize = 1;
-/// The place of the short window.
-const SHORT: usize = 2;
-
 const CARDS: &[Card] = &[
     Card::new("spend", |world, _| {
         target(world, world.protocol().users()).is_some_and(|target| !target.samples.is_empty())
@@ -29,13 +24,14 @@ const CARDS: &[Card] = &[
     Card::new("fast", |world, _| knows(world, Alert::FastBurn))
         .skimmed()
         .pins(|seen| vec![at_monitor(seen, "long"), on_duty(seen)]),
-    Card::new("repaired", |world, _| is_served(world))
-        .act(heal)
-        .skimmed()
-        .pins(|seen| vec![at_users(seen, "answers"), seen.chart(SHORT), seen.chart(LONG)]),
+    Card::new("repaired", |world, _| is_served(world)).act(heal).skimmed().pins(|seen| {
+        let monitoring = seen.world.protocol();
+        let servers: Vec<_> = monitoring.server_ids().collect();
+        vec![seen.links(&[monitoring.users()], &servers), at_monitor(seen, "short"), at_monitor(seen, "long")]
+    }),
     Card::new("reset", |world, _| is_all_well(world))
         .skimmed()
-        .pins(|seen| vec![seen.chart(SHORT), seen.chart(LONG), on_duty(seen)])
+        .pins(|seen| vec![at_monitor(seen, "short"), at_monitor(seen, "long"), on_duty(seen)])
         .replay(given!["variant" = "one-window"], Micros::ZERO, known_alert),
     Card::new("leak", |world, _| is_leaking(world))
         .act(leak)

@@ -197,6 +197,7 @@ fn log(paxos: &Paxos, disk: &Disk, lang: Lang) -> Fact {
             return Fact::words("log", lang.pick("commands", "命令"), lang.pick("0", "0 条")).on_disk();
         }
         Some(_) if cells.iter().all(|cell| cell.solid) => lang.pick("chosen", "已选定"),
+        Some(_) if cells.len() == 1 => lang.pick("vote", "已接受"),
         Some(_) => lang.pick("log", "日志"),
     };
     Fact::new("log", label, vec![Piece::Cells(cells, before)]).on_disk()

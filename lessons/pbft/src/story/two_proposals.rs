@@ -23,12 +23,14 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(CLIENT, "requests"), seen.node(R1), seen.nodes(&backups(seen))]),
     Card::new("proposals", on_note!(Note::ProposedBoth))
         .act(|world| corrupt(world, TWO_PROPOSALS).or_else(|| send(world)))
-        .pins(|seen| vec![seen.between(R1, R2), seen.messages(|it| it.from == R1 && it.to != R2), seen.node(R1)]),
+        .pins(|seen| {
+            vec![seen.between(R1, R2), seen.messages(|it| it.from == R1 && it.to != R2), seen.fact(R1, "votes")]
+        }),
     Card::new("compare", |world, _| {
         has_arrived(world, |it| matches!(it, Message::Propose { .. } | Message::Prepare { .. }))
     })
     .pins(|seen| {
-        let prepares = seen.all_carrying(|it| matches!(it, Message::Prepare { .. }));
+        let prepares = seen.messages(|it| it.from == R3 && matches!(it.payload, Message::Prepare { .. }));
         vec![prepares, seen.facts(&backups(seen)[1..], "prepares"), seen.fact(R2, "votes")]
     }),
     Card::new("short", |world, _| world.in_flight().is_empty())
@@ -40,7 +42,7 @@ const CARDS: &[Card] = &[
     })
     .pins(|seen| vec![seen.fact(R2, "proof"), seen.all_carrying(|it| matches!(it, Message::NewView { .. }))]),
     Card::new("agreed", |world, _| have_executed(world) && client(world).is_some_and(|it| it.result.is_some()))
-        .pins(|seen| vec![seen.facts(&backups(seen), "request"), seen.fact(CLIENT, "result")])
+        .pins(|seen| vec![seen.facts(&backups(seen), "request"), seen.fact(CLIENT, "replies")])
         .replay(given!["votes" = "off"], Micros::ZERO, executions),
 ];
 

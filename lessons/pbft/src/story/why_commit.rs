@@ -20,7 +20,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.at_end(Subject::Link(R3, R2)), seen.at_end(Subject::Link(R1, R4))]),
     Card::new("alone", |world, _| replica(world, R3).is_prepared() && replica(world, R2).accepted.is_some())
         .act(send)
-        .pins(|seen| vec![seen.fact(R3, "prepares"), seen.fact(R2, "votes"), seen.fact(R3, "votes")]),
+        .pins(|seen| vec![seen.fact(R3, "request"), seen.fact(R2, "votes"), seen.fact(R3, "votes")]),
     Card::new("dropped", |world, _| has_changed_view(world) || executed(world, R3).is_some())
         .act(heal_primary)
         .pins(|seen| vec![seen.facts(&[R1, R2, R4], "proof"), seen.fact(R2, "request")]),

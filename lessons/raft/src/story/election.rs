@@ -86,7 +86,7 @@ fn leader_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     let has_voted = |id| leader.and_then(|leader| server(seen.world, leader)).is_some_and(|it| it.votes.contains(&id));
     vec![
         every(seen, winner, 1, &|it| is_vote(it, winner)),
-        fact_of(seen, leader, "votes"),
+        leader.and_then(|id| seen.node(id)),
         // A heartbeat to a voter would cover its vote.
         one(seen, leader, 2, &|it| is_append(it, leader) && !has_voted(it.to)),
     ]

@@ -1,9 +1,9 @@
 //! Figure 8 of the paper: an entry that a majority stores is overwritten (section 5.4.2).
 
 use super::parts::{
-    C1, C2, C3, READ, S1, S2, S3, S4, S5, SERVERS, X, Y, all_servers, ask_put, asked, border, cells, client, down,
-    elected, ensure_healed, ensure_running, ensure_split, first_note, fix_delays, follows, has_acked, has_role, heal,
-    is_cast, is_served, is_settled, log, put, request, restart, split, stand, store, time_out, vote,
+    C1, C2, C3, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, border, cells, client, down, elected,
+    ensure_healed, ensure_running, ensure_split, first_note, fix_delays, follows, has_acked, has_role, heal, is_cast,
+    is_served, is_settled, log, put, request, restart, split, stand, store, time_out, vote,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -34,7 +34,8 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("eight-start", everybody_runs).pins(|seen| vec![seen.nodes(&SERVERS), cells(seen, &[S1, S5], &[2])]),
+    Card::new("eight-start", everybody_runs)
+        .pins(|seen| vec![cells(seen, &[S3], &[1, 2, 3, 4]), cells(seen, &[S1, S5], &[2])]),
     Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, 1))
         .act(|world| {
             stand(world, S2, 1)
@@ -77,7 +78,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cells(seen, &[S5], &[2]), cells(seen, &[S2, S3], &[2]), seen.fact(C1, "wish")]),
     Card::new("eight-rule", |world, _| is_served(world, C2, 2))
         .act(|world| request(world, (C2, 2), S5, READ))
-        .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.node(C2)])
+        .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
         .replay(given!["variant" = "commit-by-counting"], Micros::from_ms(10), confirmed_and_read),
 ];
 

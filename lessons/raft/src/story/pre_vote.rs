@@ -33,10 +33,7 @@ const CARDS: &[Card] = &[
     Card::new("pre-start", everybody_runs).pins(|seen| vec![seen.fact(S5, "timer"), seen.nodes(&SERVERS)]),
     Card::new("pre-asks", stands_alone).act(|world| stand(world, S1, 1)).pins(|seen| {
         vec![
-            led_by(
-                seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
-                seen.all_carrying(|it| matches!(it, Message::PreVote(_))),
-            ),
+            seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
             led_by(
                 pre_vote(seen, S1),
                 seen.messages(|it| it.arrived && matches!(it.payload, Message::PreVoteReply(_))),

@@ -29,7 +29,8 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("reads-start", everybody_runs).pins(|seen| vec![seen.nodes(&[C1, C2]), cells(seen, &SERVERS, &[1])]),
+    Card::new("reads-start", everybody_runs)
+        .pins(|seen| vec![seen.nodes(&[C1, C2]), cells(seen, &[S1], &[1, 2, 3, 4])]),
     Card::new("reads-written", |world, _| is_settled(world, 2))
         .act(|world| stand(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
         .pins(|seen| vec![elected(seen, S1), cells(seen, &[S1], &[1]), cells(seen, &SERVERS, &[2])]),

@@ -59,7 +59,7 @@ const CARDS: &[Card] = &[
         .act(|world| stand(world, S4, 4))
         .pins(|seen| vec![elected(seen, S4), cells(seen, &[S5, S1, S2, S3], &[3])]),
     Card::new("repair-back", |world, _| server(world, S4).is_some_and(|it| it.next_index.starts_with(&[2, 2])))
-        .pins(|seen| vec![cells(seen, &[S4], &[2]), refusals(seen, &[S1, S2]), cells(seen, &[S1, S2], &[2])]),
+        .pins(|seen| vec![cells(seen, &[S4], &[2]), refusals(seen, &[S1]), cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-done", |world, _| store(world, &SERVERS, 2, 2))
         .pins(|seen| vec![cells(seen, &[S4], &[2]), cells(seen, &[S1, S2], &[3]), seen.facts(&[C1, C2], "wish")]),
 ];

@@ -41,7 +41,7 @@ const CARDS: &[Card] = &[
     Card::new("again", |world, step| stopped(world) == 0 && is_served(step))
         .act(restart_somebody::<This>)
         .skimmed()
-        .pins(|seen| vec![all_back(seen), late(seen, success(seen)), seen.chart(OUTAGE)]),
+        .pins(|seen| vec![all_back(seen), front_fact(seen, "service"), seen.chart(OUTAGE)]),
     Card::new("room", on_note!(Note::Halted(Cause::Room(_))))
         .act(trip)
         .skimmed()

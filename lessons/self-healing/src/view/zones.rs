@@ -38,8 +38,8 @@ pub fn zones(healing: &Healing, lang: Lang) -> Vec<Zone> {
         }
         Mode::Reconcile => vec![
             alone(STORE, (0.5, 0.0, 250.0, 2), (0.5, 0.0, 204.0, 2)),
-            alone(CONTROLLERS[0], (0.0, 0.07, 150.0, 0), (0.0, 0.0, 68.0, 0)),
-            alone(CONTROLLERS[1], (1.0, 0.07, 150.0, 0), (1.0, 0.0, 68.0, 0)),
+            alone(CONTROLLERS[0], (0.0, 0.07, 124.0, 0), (0.0, 0.0, 68.0, 0)),
+            alone(CONTROLLERS[1], (1.0, 0.07, 124.0, 0), (1.0, 0.0, 68.0, 0)),
             alone(CACHES[0], (0.0, 0.46, 200.0, 1), (0.0, 0.52, 146.0, 1)),
             alone(CACHES[1], (1.0, 0.46, 200.0, 1), (1.0, 0.52, 146.0, 1)),
             Zone::new(

@@ -35,6 +35,8 @@ impl Staged for Byzantine {
             let is_commander = if shown.is_some() { commands } else { id == NodeId(0) };
             facts.crowned(is_commander).role(if is_commander {
                 lang.pick("commander", "司令官")
+            } else if lies(world, id) {
+                lang.pick("traitor", "叛徒")
             } else {
                 lang.pick("lieutenant", "副官")
             });
@@ -53,6 +55,14 @@ impl Staged for Byzantine {
                 facts.role(say!(lang, "decides: {}", "决定：{}", words::order(order, lang)));
             }
             reports(self, battle, commander, id, lang, facts);
+        } else if is_unbegun && !lies(world, id) {
+            if id == NodeId(0) {
+                facts.show(Fact::words("order", "", lang.pick("no order yet", "尚无命令")));
+            } else {
+                facts.show(Fact::words("goal", "", lang.pick("goal: act alike", "目标：行动一致")));
+                facts.show(Fact::words("duty", "", lang.pick("obey a loyal G1", "服从忠诚的 G1")));
+            }
+            facts.show(Fact::words("doubt", "", lang.pick("may be a traitor", "可能是叛徒")));
         } else {
             facts.show(line("order", say!(lang, "no order yet", "尚无命令"), None, lang));
         }

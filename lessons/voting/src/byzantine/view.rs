@@ -1,11 +1,11 @@
 //! Where a general stands, and his rows in the State tab.
 
 use super::super::{Drawn, World, circle, lies};
-use super::{on_stage, part, words};
+use super::{part, words};
 use crate::protocol::byzantine::{Byzantine, Order, Path, Tree};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
-use kit::scene::{SceneSet, Tint};
+use kit::scene::Tint;
 use kit::session::{Place, ViewRow};
 use kit::{row, row_if, strung};
 
@@ -49,25 +49,6 @@ impl Drawn for Byzantine {
             row("v", strung(heard, ", "), false),
         ]);
         rows
-    }
-    /// Remarks, which have no members: the goal and the assumption. In a battle, they would cover its messages.
-    fn sets(&self, world: &World, lang: Lang) -> Vec<SceneSet> {
-        if on_stage(world).is_some() {
-            return Vec::new();
-        }
-        let remarks = [
-            lang.pick(
-                "goal: the loyal act alike, and obey a loyal commander",
-                "目标：忠诚者行动一致，并服从忠诚的司令官",
-            ),
-            match self.m {
-                0 => lang.pick("no general may be a traitor", "假定没有叛徒"),
-                1 => lang.pick("one general may be a traitor", "可能有一个叛徒"),
-                _ => lang.pick("two generals may be traitors", "可能有两个叛徒"),
-            },
-        ];
-        let set = |label: &str| SceneSet { nodes: Vec::new(), tint: Tint::NEUTRAL, label: label.to_owned() };
-        remarks.map(set).into()
     }
 }
 

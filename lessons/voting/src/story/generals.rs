@@ -25,7 +25,7 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("generals", everybody_runs).pins(|seen| {
-        vec![Some(Subject::Nodes(generals(seen))), seen.at_end(Subject::Set(0)), seen.at_end(Subject::Set(1))]
+        vec![Some(Subject::Nodes(generals(seen))), seen.facts(&loyal(seen), "goal"), seen.fact(G1, "doubt")]
     }),
     Card::new("order", commanded).act(attack).pins(|seen| vec![orders(seen), lieutenants(seen)]),
     Card::new("relay", relayed).pins(|seen| {

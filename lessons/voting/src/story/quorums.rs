@@ -55,10 +55,7 @@ const CARDS: &[Card] = &[
         let quorums = sets(seen).iter().filter(|set| !set.nodes.is_empty()).count();
         vec![client_fact(seen, "votes"), seen.at_end(Subject::Set(quorums.saturating_sub(1)))]
     }),
-    Card::new("crash", crashed).act(crash).pins(|seen| {
-        let votes_left = Subject::Set(sets(seen).len().saturating_sub(1));
-        vec![seen.nodes(&down(seen)), seen.nodes(&up(seen)), seen.at_end(votes_left)]
-    }),
+    Card::new("crash", crashed).act(crash).pins(|seen| vec![seen.nodes(&down(seen)), seen.nodes(&up(seen))]),
     Card::new("pass-on", |world, records| somebody_is_down(world) && passed(records))
         .act(add)
         .pins(|seen| {

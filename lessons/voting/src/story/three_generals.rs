@@ -30,7 +30,7 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("viewpoint", everybody_runs)
-        .pins(|seen| vec![seen.at_end(Subject::Set(0)), seen.at_end(Subject::Set(1)), seen.node(G2)]),
+        .pins(|seen| vec![seen.facts(&[G3, G2, fourth(seen)], "goal"), seen.fact(G1, "doubt"), seen.node(G2)]),
     Card::new("two-orders", lied::<true>)
         .act(first_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), to_g2(seen, G1), sent(seen, G1, |to| to != G2)]),

@@ -53,9 +53,11 @@ fn the_stage_shows_where_quorums_meet() {
 }
 
 #[test]
-fn only_the_generals_begin_with_a_key() {
+fn the_generals_begin_with_their_goal_on_their_plates_and_no_mode_with_a_key() {
     let run = played(&[("mode", 2)], 1, "1s end");
-    assert_eq!(key(&*run).len(), 2, "the goal and the assumption");
+    let plates = run.staging(engine::sim::Micros::ZERO, None, Lang::En).plates;
+    assert_eq!(Vec::from_iter(plates[1].facts.iter().map(|fact| fact.id)), ["goal", "duty", "doubt"]);
+    assert!(key(&*run).is_empty());
     let run = played(&[("mode", 0)], 1, "1s end");
     assert!(key(&*run).is_empty());
     let run = played(&[("mode", 1)], 1, "1s end");

@@ -34,7 +34,8 @@ fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
                         let (run, at) = (&*reader.run, reader.run.story().iter().position(|it| it.id == card.id));
                         let staging = run.staging(Micros::ZERO, run.card(at.unwrap(), column.lang), column.lang);
                         assert_eq!(column.board(&staging, run.status().now).flaws(), [""; 0], "{id}: {}", card.id);
-                        let pins = card.figure.svg.matches("<g class=\"pin\">").count();
+                        let pins = card.figure.svg.matches("<g class=\"pin\">").count()
+                            + card.figure.chart_pins.iter().flatten().count();
                         assert_eq!(pins, staging.card.unwrap().pins.len(), "{id}: {}", card.id);
                         assert!(
                             card.figure.size.x <= column.width && !card.figure.words.is_empty(),
