@@ -104,6 +104,15 @@ tables! {
     teach_story_kept: "as this browser has it now", "这个浏览器中现在的版本";
     teach_story_link: "To add another story, paste its link", "要加入别的故事，请粘贴它的链接";
     course_stories: "Stories by your teacher", "老师的故事";
+    teach_instructions: "Instructions for your students (optional)", "给学生的要求（可选）";
+    teach_instructions_help: "Say where to hand in, and by when. Students read this on the course's page and wherever they hand in.", "说明交到哪里、何时截止。学生会在课程页面和每个提交作业的地方看到。";
+    teach_workload: "Tasks set: {0}. Allow about {1} minutes for them, besides stories and programs. That is a rough estimate, from the length of their solutions.",
+        "已布置 {0} 个任务，约需 {1} 分钟，不含讲解和编程作业。这只是按解答长度作出的粗略估计。";
+    teach_variants_note: "Broken variants that students may try. They are not homework.", "学生可以试用的错误变体，它们不是作业。";
+    teach_no_server: "You need no server if your learning platform takes SCORM packages: download the package below, and upload it there.",
+        "如果你的学习平台支持 SCORM 课件包，就不需要服务器：下载下方的课件包，上传到平台即可。";
+    course_optional: "Optional experiments, which earn no marks", "选做的实验（不计分）";
+    course_variants_note: "In the lesson's tab “Experiments” you can run versions of the algorithm that have a deliberate bug.", "在本课的“实验”标签页中，可以运行故意留有错误的算法版本。";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";

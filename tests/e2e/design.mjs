@@ -190,6 +190,28 @@ export default {
     await role(page, 'won').getByText('Won with 9 coins').waitFor();
   },
 
+  async "a course's instructions reach the student, whose last level leads to handing in"(visits) {
+    const { page } = await visits.visit({ ...LAPTOP, path: '#/teach?own=0a1b&l=design:level-1&v=1' });
+    const instructions = 'By Friday,\n<b>in Moodle</b> & nowhere else.';
+    await page.getByLabel('Instructions for your students').fill(instructions);
+    assert.match(await role(page, 'workload').innerText(), /^Tasks set: 1\. Allow about 15 minutes/);
+    await role(page, 'grading').waitFor();
+    assert.equal(await role(page, 'first-seed').isVisible(), false, 'the course has no program');
+    await page.getByRole('link', { name: 'Open the course' }).click();
+    await page.getByLabel('Your student ID').fill('s1');
+    await role(page, 'name').fill('Ada');
+    await page.getByRole('button', { name: 'Begin' }).click();
+    await page.locator('[data-id=level-1] h3 a').click();
+    await part(page, 'server-2').press('Enter');
+    await part(page, 'balancer').press('Enter');
+    await page.locator('[name=checks]:checked').press('ArrowDown');
+    await role(page, 'won').waitFor();
+    await page.keyboard.press('Escape');
+    await role(page, 'won').locator('.btn--primary').click();
+    assert.equal(await page.innerText('dialog [data-role=instructions] p'), instructions);
+    assert.match(await page.locator('dialog textarea').inputValue(), /^Ada \(s1\),design\/level-1,/);
+  },
+
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {
     const course = 'own=0a1b&l=design:level-1&v=1';
     const lesson = await visits.visit({ path: `#/lesson/design?course=${course}`, before: () => localStorage.setItem('netsplit.id.0a1b', 's1') });

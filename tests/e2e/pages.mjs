@@ -272,6 +272,8 @@ export default {
     await shown(teach.page, 'teach');
     await teach.page.locator('[data-choice=retry]').check();
     await teach.page.locator('[data-choice=raft]').check();
+    for (const all of await teach.page.locator('[data-role=tasks] [data-role=all]').all()) await all.click();
+    await teach.page.locator('[data-lesson=raft]').getByText('They are not homework').click();
     const boxes = (role) => teach.page.locator(`[data-lesson=raft] [data-role=${role}] input`);
     for (const [role, kept] of [['tasks', 'two-terms'], ['variants', 'vote-not-persisted']]) {
       for (const box of await boxes(role).all()) {

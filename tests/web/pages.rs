@@ -51,6 +51,10 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     assert!(teach.text(RESULT).contains(LabStrings::EN.teach_none));
     tick(&teach, "[data-choice=retry]", true).await;
     tick(&teach, "[data-choice=raft]", true).await;
+    assert_eq!(teach.all("[data-role=tasks] input:checked").len(), 6, "each lesson brings three tasks");
+    for all in teach.all("[data-role=tasks] [data-role=all]") {
+        fire(&all, "click").await;
+    }
     assert_eq!(query(&teach), "l=retry;raft&v=1");
     for task in (lessons::find("raft").expect("raft").tasks)() {
         let kept = ["two-terms", "lost-entry"].contains(&task);
@@ -449,5 +453,6 @@ async fn a_course_can_be_changed_by_its_teacher() {
     let teach = page(Page::Teach, "").await;
     // What this version lacks is in no link that it makes.
     tick(&teach, "[data-choice=paxos]", true).await;
+    fire(&teach.one("[data-lesson=paxos] [data-role=tasks] [data-role=all]"), "click").await;
     assert_eq!(query(&teach), "l=voting;paxos&title=%E4%B8%80&lang=zh-CN&v=1");
 }

@@ -2,18 +2,21 @@
 //!
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
-//! assignments to program, `b=` the briefs, and `my=` the teacher's own stories.
+//! assignments to program, `b=` the briefs, `my=` the teacher's own stories, and `do=` the instructions.
 //! They stand before the course's own query, whose version comes last.
 
 use crate::briefs::{self, SetBrief};
 use crate::course::{Chosen, Course, Trouble};
 use crate::marks::Rules;
-use crate::query::{decoded, value};
+use crate::query::{decoded, encoded, value};
 use crate::replay::check::Checked;
 use crate::syntax::is_name;
 use kit::entry::Entry;
 use std::collections::BTreeSet;
 use workshop::{ID, LISTED};
+
+/// The longest instructions, in characters.
+pub const INSTRUCTIONS_CHARS_MAX: usize = 500;
 
 /// Gives a lesson by its name.
 type Find = fn(&str) -> Option<&'static Entry>;
@@ -38,6 +41,8 @@ pub struct Syllabus {
     /// The teacher's own stories, each packed as in its link. They earn no marks.
     #[doc(hidden)]
     pub own_stories: Vec<String>,
+    /// What the teacher tells students about handing in, as plain text.
+    pub instructions: String,
 }
 
 impl Syllabus {
@@ -65,7 +70,9 @@ impl Syllabus {
         let hides_solutions = value(query, "hide").is_some();
         let briefs = value(query, "b").map_or(Some(Vec::new()), briefs::read).ok_or(Trouble::Damaged)?;
         let own_stories = value(query, "my").map_or(Some(Vec::new()), read_packed).ok_or(Trouble::Damaged)?;
+        let instructions = Self::instructions_of(query).ok_or(Trouble::Damaged)?;
         Ok(Self {
+            instructions,
             course,
             briefs,
             own_stories,
@@ -74,6 +81,12 @@ impl Syllabus {
             hides_solutions,
             assignments: assignments.ok_or(Trouble::Damaged)?,
         })
+    }
+
+    /// The instructions alone; `None` if they are damaged.
+    #[doc(hidden)]
+    pub fn instructions_of(query: &str) -> Option<String> {
+        decoded(value(query, "do").unwrap_or_default()).filter(|text| text.chars().count() <= INSTRUCTIONS_CHARS_MAX)
     }
 
     /// The briefs that it sets in one of its lessons.
@@ -132,6 +145,7 @@ impl Syllabus {
             (is_taken(briefs::LESSON) && !self.briefs.is_empty())
                 .then(|| format!("b={}&", briefs::write(&self.briefs))),
             (!self.own_stories.is_empty()).then(|| format!("my={}&", self.own_stories.join(","))),
+            (!self.instructions.trim().is_empty()).then(|| format!("do={}&", encoded(self.instructions.trim()))),
             Some(self.course.query()),
         ];
         parts.into_iter().flatten().collect()
@@ -291,6 +305,16 @@ mod tests {
         assert_eq!(Syllabus::read(&course.query().replace(',', "%2C")).as_ref(), Ok(&course));
         assert_eq!(course.with_story("a".repeat(8_000), &[]), None);
         assert_eq!(Syllabus::read("my=a%26hide=1&l=raft&v=1"), Err(Trouble::Damaged));
+    }
+
+    #[test]
+    fn instructions_come_back_as_they_were_typed() {
+        let course =
+            Syllabus { instructions: "周五 17:00\n<b>&course=#100%".to_owned(), ..Syllabus::read(QUERY).unwrap() };
+        assert_eq!(Syllabus::of_link(&course.query()), Ok(course));
+        for text in ["%E4", &"a".repeat(INSTRUCTIONS_CHARS_MAX + 1)] {
+            assert_eq!(Syllabus::read(&format!("do={text}&{QUERY}")), Err(Trouble::Damaged));
+        }
     }
 
     fn brief(task: &str, story: &str) -> SetBrief {

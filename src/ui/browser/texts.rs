@@ -63,11 +63,15 @@ pub async fn fetch(lesson: &'static str, lang: Lang, more: bool) -> Option<Prose
 /// Fetches the link to a stored run. Returns `Ok(None)` if the lesson has no run with that name, and an error if it
 /// is currently unavailable.
 pub async fn stored(lesson: &str, name: &str) -> Result<Option<String>, JsValue> {
-    let file = text_of(&format!("text/{lesson}.runs.txt")).await?;
-    let lines = file.as_string().unwrap_or_default();
+    let lines = stored_runs(lesson).await?;
     let mut runs = lines.lines().filter_map(|line| line.split_once(' '));
     let found = runs.find(|(of, _)| *of == name);
     Ok(found.map(|(_, link)| link.to_owned()))
+}
+
+/// Fetches all stored runs of a lesson: a line for each, with its name and its link.
+pub(in crate::ui) async fn stored_runs(lesson: &str) -> Result<String, JsValue> {
+    Ok(text_of(&format!("text/{lesson}.runs.txt")).await?.as_string().unwrap_or_default())
 }
 
 /// The source of a lesson's protocol as HTML, when it was read already.

@@ -2,11 +2,12 @@
 
 use super::share::CopyField;
 use crate::homework::seat::signed;
+use crate::homework::syllabus::Syllabus;
 use crate::homework::{Solved, submission};
 use crate::strings::Strings;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::browser::site_url;
 use crate::ui::browser::storage;
+use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::dialog::Dialog;
 use web_sys::HtmlInputElement;
@@ -23,7 +24,7 @@ pub fn name() -> String {
 
 /// The name, and in a course with own seeds the ID beside it.
 pub(in crate::ui) fn signed_name() -> String {
-    crate::ui::browser::enrolment::id().map_or_else(name, |id| signed(&name(), &id))
+    enrolment::id().map_or_else(name, |id| signed(&name(), &id))
 }
 
 /// Keeps the name. False when the browser refuses.
@@ -85,11 +86,20 @@ pub fn HandIn(props: &Props) -> Html {
     };
     html! {
         <Dialog title={more.hand_in_title} on_close={&props.on_close}>
+            { instructions(strings, &enrolment::course().unwrap_or_default()) }
             <p>{ more.hand_in_note }</p>
             { name_field(strings, "help-hand-in", &name, &typed) }
             { content }
         </Dialog>
     }
+}
+
+/// The teacher's instructions, if the course with this query has any.
+pub(in crate::ui) fn instructions(strings: &Strings, course: &str) -> Option<Html> {
+    let text = Syllabus::instructions_of(course).filter(|text| !text.is_empty())?;
+    Some(
+        html! { <div class="instructions" data-role="instructions"><strong>{ strings.more().instructions }</strong><p>{ text }</p></div> },
+    )
 }
 
 /// The field for the reader's name; `help` is the id of its help text.

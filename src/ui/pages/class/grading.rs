@@ -129,7 +129,7 @@ impl Component for Grading {
                 <p>{ lab.grade_intro }</p>
                 <textarea ref={&self.pasted} rows="3" aria-label={lab.grade_lines} spellcheck="false"
                     placeholder="name,task,link" />
-                { self.seeds_choice(*lang) }
+                <div hidden={!ctx.props().syllabus.is_empty() && ctx.props().syllabus.assignments.is_empty()}>{ self.seeds_choice(*lang) }</div>
                 <div class="beside__row">
                     <button type="button" class="btn btn--primary" onclick={link.callback(|_| Msg::Pasted)}>
                         { lab.grade_start }

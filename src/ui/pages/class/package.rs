@@ -58,8 +58,8 @@ pub fn SavePackage(props: &Props) -> Html {
             </button>
             if !is_empty {
                 <p class="quiet" data-role="package-settings">{ lang.pick(
-                    "A package reports a score from 0 to 100. In Moodle, leave “Maximum grade” at 100, “Grading method” at “Highest grade” and “Force new attempt” at “No”, and set the weight in the gradebook. With a maximum of 10, one task of three gets full marks.",
-                    "课件包上报的成绩为 0 到 100 分。在 Moodle 中，请保持“最高分”（Maximum grade）为 100，“评分方法”（Grading method）为“最高分”（Highest grade），“强制新的尝试”（Force new attempt）为“否”，权重在成绩簿中设置。若把最高分设为 10，三个任务只完成一个也会得满分。",
+                    "A package reports a score from 0 to 100. In Moodle, leave “Maximum grade” at 100, “Grading method” at “Highest grade” and “Force new attempt” at “No”, and set the weight in the gradebook. Do not lower the maximum: Moodle would then give full marks for only a part of the work.",
+                    "课件包上报的成绩为 0 到 100 分。在 Moodle 中，请保持“最高分”（Maximum grade）为 100，“评分方法”（Grading method）为“最高分”（Highest grade），“强制新的尝试”（Force new attempt）为“否”，权重在成绩簿中设置。请勿调低最高分，否则只完成部分任务，Moodle 也会给满分。",
                 ) }</p>
             }
             if has_assignments {

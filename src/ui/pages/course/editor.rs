@@ -4,8 +4,9 @@
 use super::fields::{TOO_LONG, is_too_long};
 use super::lesson_editor::{Choosing, withheld_stories};
 use super::overview::{EDITOR, overview, show_editor};
+use super::workload::{Workload, use_workload};
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
-use crate::homework::syllabus::Syllabus;
+use crate::homework::syllabus::{INSTRUCTIONS_CHARS_MAX, Syllabus};
 use crate::i18n::{Lang, fill, say};
 use crate::lessons;
 use crate::lessons::design::scorecard::Level;
@@ -20,7 +21,7 @@ use crate::ui::pages::lesson_prose::{every_lesson, use_words};
 use crate::ui::widgets::copy_button::CopyButton;
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The properties of [`Teach`].
@@ -38,6 +39,7 @@ pub fn Teach(props: &Props) -> Html {
     let words = use_words(every_lesson(), false, lang);
     let syllabus = use_syllabus();
     let chosen = syllabus.course.lessons.iter().filter_map(|it| chunks::known_id(&it.lesson));
+    let workload = use_workload(chosen.clone().collect());
     let tasks = use_words(chosen.collect(), true, lang);
     // The place of the grading is kept free, so that the page can be scrolled to it before it has come.
     let coming =
@@ -60,7 +62,7 @@ pub fn Teach(props: &Props) -> Html {
     };
     let lesson = |entry: &'static lessons::Entry| {
         let prose = tasks.of(entry.about.id);
-        Choosing { entry, syllabus: &syllabus, set: &set, prose, lang }.view()
+        Choosing { entry, syllabus: &syllabus, set: &set, prose, workload: &workload, lang }.view()
     };
     html! {
         <>
@@ -70,6 +72,7 @@ pub fn Teach(props: &Props) -> Html {
             <p>{ lab.teach_intro }</p>
             { words.notice() }
             { title_field(lang, &syllabus.course, &set_course) }
+            { instructions_field(lang, &syllabus, &set) }
             { languages(lang, &syllabus.course, &set_course) }
             <section aria-labelledby="teach-lessons">
                 <h3 id="teach-lessons">{ lab.teach_lessons }</h3>
@@ -78,7 +81,7 @@ pub fn Teach(props: &Props) -> Html {
             { assignments::chooser(&syllabus, &set, lang) }
             { super::own_stories::chooser(&syllabus, &set, lang) }
             { copying(lang, &syllabus, &set) }
-            { result(lang, &syllabus) }
+            { result(lang, &syllabus, &workload) }
             { earlier_course(lang, &syllabus, &set) }
             { coming.or_else(|| Some((CLASS_SLOT.get()?.grading)(&syllabus, lang))) }
         </>
@@ -162,6 +165,23 @@ fn title_field(lang: Lang, course: &Course, set: &Callback<Course>) -> Html {
             <input maxlength={TITLE_CHARS_MAX.to_string()} {value} oninput={on_input}
                 aria-describedby="help-title" data-role="title" />
             <span id="help-title" class="field__help">{ left }</span>
+        </label>
+    }
+}
+
+fn instructions_field(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
+    let (lab, most, before) = (LabStrings::of(lang), INSTRUCTIONS_CHARS_MAX.to_string(), syllabus.clone());
+    let left = INSTRUCTIONS_CHARS_MAX.saturating_sub(syllabus.instructions.chars().count()).to_string();
+    let typed = set.reform(move |event: InputEvent| {
+        let (mut changed, text) = (before.clone(), event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        changed.instructions = text.chars().take(INSTRUCTIONS_CHARS_MAX).collect();
+        changed
+    });
+    html! {
+        <label class="field beside__instructions">
+            <span>{ lab.teach_instructions }</span>
+            <textarea rows="3" maxlength={most.clone()} value={syllabus.instructions.clone()} oninput={typed} />
+            <span class="field__help">{ lab.teach_instructions_help }{ " " }{ fill(lab.teach_title_left, &[&most, &left]) }</span>
         </label>
     }
 }
@@ -271,7 +291,7 @@ fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> 
 }
 
 /// The link of the course.
-fn result(lang: Lang, syllabus: &Syllabus) -> Html {
+fn result(lang: Lang, syllabus: &Syllabus, workload: &Workload) -> Html {
     let lab = LabStrings::of(lang);
     let hash = format!("#/{}?{}", Page::Course.name(), syllabus.query());
     let site = site_url::site();
@@ -284,10 +304,12 @@ fn result(lang: Lang, syllabus: &Syllabus) -> Html {
             } else if is_too_long(syllabus) {
                 <p class="notice notice--bad" role="alert">{ TOO_LONG.get(lang) }</p>
             } else {
+                { workload.summary(syllabus, lang) }
                 { withheld_stories(syllabus, lang) }
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}
                     value={address.clone()} data-role="course-link" />
                 { classroom_url::note(Strings::of(lang), &site) }
+                if classroom_url::is_out_of_reach(&site) { <p>{ lab.teach_no_server }</p> }
                 <div class="beside__row">
                     <CopyButton label={lab.teach_copy} text={address} {lang} />
                     <a class="btn" href={hash}>{ lab.teach_open }</a>

@@ -1,5 +1,6 @@
 //! One lesson in the course editor: whether the course has it, and which of its stories, tasks and variants.
 
+use super::workload::Workload;
 use crate::homework::course::{Chosen, Part};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
@@ -13,6 +14,9 @@ use crate::ui::model::story_progress::StoryId;
 use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::site::map::minutes;
 use yew::prelude::*;
+
+/// A lesson that is ticked brings so many of its tasks, which is about a week's homework.
+const FIRST_TASKS: usize = 3;
 
 /// What a course chooses of a lesson.
 #[derive(Copy, Clone, PartialEq)]
@@ -28,6 +32,7 @@ pub struct Choosing<'a> {
     pub syllabus: &'a Syllabus,
     pub set: &'a Callback<Syllabus>,
     pub prose: Prose,
+    pub workload: &'a Workload,
     pub lang: Lang,
 }
 
@@ -37,10 +42,14 @@ impl Choosing<'_> {
         let title = self.entry.about.title.get(self.lang);
         let mut lessons = self.syllabus.course.lessons.iter();
         let place = lessons.position(|chosen| chosen.lesson == id);
+        let entry = self.entry;
         let toggle = self.changing(move |syllabus| {
             syllabus.course.lessons.retain(|chosen| chosen.lesson != id);
             syllabus.stories.retain(|(lesson, _)| lesson != id);
-            syllabus.course.lessons.extend(place.is_none().then(|| Chosen::all(id)));
+            if place.is_none() {
+                syllabus.course.lessons.push(Chosen::all(id));
+                take(syllabus, entry, Kind::Tasks, &Vec::from_iter((entry.tasks)().into_iter().take(FIRST_TASKS)));
+            }
         });
         html! {
             <li key={id} class="beside__lesson" data-lesson={id}>
@@ -52,7 +61,10 @@ impl Choosing<'_> {
                     <a class="btn btn--quiet" href={format!("#/{}/{id}", Page::Guide.name())}
                         aria-label={format!("{}: {title}", lab.guide)}>{ lab.guide }</a>
                 </div>
-                if place.is_some() { { for [Kind::Stories, Kind::Tasks, Kind::Variants].map(|kind| self.list(kind)) } }
+                if place.is_some() {
+                    { for [Kind::Stories, Kind::Tasks].map(|kind| self.list(kind)) }
+                    <details><summary>{ lab.teach_variants_note }</summary>{ self.list(Kind::Variants) }</details>
+                }
                 if place.is_some() && id == DESIGN { { super::brief_editor::chooser(self.syllabus, self.set, self.lang) } }
             </li>
         }
@@ -91,7 +103,7 @@ impl Choosing<'_> {
                         { button(lang.pick("None", "全不选"), "none", Vec::new()) }
                     </div>
                 }
-                { for boxes }
+                <div class="beside__columns">{ for boxes }</div>
             </fieldset>
         }
     }
@@ -115,7 +127,11 @@ impl Choosing<'_> {
                 };
                 format!("{} · {length}{warning}", lessons::story_title(entry.about, place, lang))
             }
-            Kind::Tasks => task.map_or(name, |(title, _)| title).to_owned(),
+            Kind::Tasks => {
+                let length = self.workload.minutes(&format!("{}/{name}", entry.about.id));
+                task.map_or(name, |(title, _)| title).to_owned()
+                    + &length.map_or_else(String::new, |it| format!(" · {}", minutes(it, lang)))
+            }
             Kind::Variants => entry.variants().nth(place).map_or(name, |it| it.label.get(lang)).to_owned(),
         };
         let (choice, story) = if kind == Kind::Stories { (None, Some(name)) } else { (Some(name), None) };

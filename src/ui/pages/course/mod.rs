@@ -7,6 +7,7 @@ mod lesson_editor;
 mod overview;
 mod own_stories;
 mod student_id;
+mod workload;
 
 use super::homework::assignments;
 use super::homework::task_row::{Of, task_row};
@@ -23,7 +24,7 @@ use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::lecture::{COURSE, Lecture};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::model::stories::is_offered;
-use crate::ui::site::hand_in::{HandIn, Run};
+use crate::ui::site::hand_in::{HandIn, Run, instructions};
 use crate::ui::site::map::FURTHER;
 use crate::ui::site::map::{minutes, page_link};
 use crate::ui::site::progress::{frame_warning, solved_before};
@@ -132,6 +133,7 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
     html! {
         <>
             <h1>{ title.to_owned() }</h1>
+            { instructions(strings, &query) }
             { frame_warning("notice", lang) }
             if !lacking.is_empty() {
                 <p class="notice notice--bad" role="alert" data-role="lacking">
@@ -211,9 +213,11 @@ fn lesson(
             { ways }
             <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)).chain(briefs) }</ol>
             if !names.is_empty() {
-                <p data-role="variants">
-                    { fill(lab.course_variants, &[&names.join(lab.comma)]) }
-                </p>
+                <details>
+                    <summary>{ lab.course_optional }</summary>
+                    <p>{ lab.course_variants_note }</p>
+                    <p data-role="variants">{ fill(lab.course_variants, &[&names.join(lab.comma)]) }</p>
+                </details>
             }
         </li>
     }

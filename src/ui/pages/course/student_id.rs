@@ -1,8 +1,9 @@
 //! The ID that a student gives once, in a course that gives each student their own seeds.
 
 use crate::i18n::Lang;
-use crate::strings::LabStrings;
+use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::{enrolment, site_url};
+use crate::ui::site::hand_in::{name, name_field};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -13,10 +14,11 @@ pub struct Props {
     pub on_id: Callback<()>,
 }
 
-/// The field for the ID, or the ID that was given.
+/// The fields for the ID and the name, or the ID that was given.
 #[component]
 pub fn Identity(props: &Props) -> Html {
     let (lang, field) = (props.lang, use_node_ref());
+    let draw = use_force_update();
     let label = lang.pick("Your student ID", "你的学号");
     if let Some(id) = enrolment::id() {
         let change = props.on_id.reform(|_: MouseEvent| enrolment::set_id(""));
@@ -39,7 +41,7 @@ pub fn Identity(props: &Props) -> Html {
         })
     };
     html! {
-        <form onsubmit={submit}>
+        <form class="beside__stack" onsubmit={submit}>
             <label class="field">
                 <span>{ label }</span>
                 <input ref={field} required=true maxlength="64" pattern=r"[^\(\)]*" autocomplete="off" autocapitalize="off"
@@ -49,6 +51,7 @@ pub fn Identity(props: &Props) -> Html {
                 "Your runs are made from your ID, and count only for it. Check it before you begin.",
                 "你的运行由学号生成，也只对这个学号有效。开始前请核对。",
             ) }</p>
+            { name_field(Strings::of(lang), "help-name", &name(), &Callback::from(move |()| draw.force_update())) }
             <button type="submit" class="btn btn--primary">{ lang.pick("Begin", "开始") }</button>
         </form>
     }

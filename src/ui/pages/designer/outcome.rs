@@ -5,10 +5,21 @@ use super::clients::client;
 use super::controller::{Controller, Msg, Overlay};
 use super::progress::{drafts, is_won, next_brief};
 use super::words;
+use crate::homework::syllabus::Syllabus;
 use crate::i18n::say;
 use crate::lessons::design::scorecard::{Address, Level};
+use crate::ui::browser::enrolment;
+use crate::ui::model::route::DESIGN;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
+
+/// The first other level or brief that a course sets, and that is not won yet.
+fn next_in(course: &Syllabus, here: Level) -> Option<Level> {
+    let chosen = course.course.lessons.iter().find(|it| it.lesson == DESIGN)?;
+    let levels = Level::all().filter_map(Level::task).filter(|task| chosen.has_task(task));
+    let tasks = levels.chain(course.briefs.iter().map(|it| it.task.clone()));
+    tasks.filter_map(|task| Level::of_task(&task).ok()).find(|level| *level != here && !is_won(*level))
+}
 
 impl Controller {
     pub(super) fn outcome(&self, ctx: &Context<Self>) -> Option<Html> {
@@ -47,6 +58,9 @@ impl Controller {
             Some(next) if next.brief().is_some() => Level::briefs().find(|it| *it != editor.level && !is_won(*it)),
             next => next,
         };
+        let course = enrolment::course().and_then(|query| Syllabus::read(&query).ok());
+        let next = course.as_ref().map_or(next, |course| next_in(course, editor.level));
+        let is_done = course.is_some() && next.is_none();
         Some(html! {
             <div class="outcome outcome--won" data-role="won">
                 <p>{ icon(Sign::Holds) }{ words }</p>
@@ -64,9 +78,12 @@ impl Controller {
                     </button>
                 }
                 if editor.is_own() && editor.level.task().is_some() {
-                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
+                    <button type="button" class={classes!("btn", is_done.then_some("btn--primary"))} onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
                         { self.prefs.strings().more().hand_in_open }
                     </button>
+                }
+                if let Some(course) = course.filter(|_| is_done) {
+                    <a class="btn" href={format!("#/course?{}", course.query())}>{ self.prefs.strings().course }</a>
                 }
             </div>
         })

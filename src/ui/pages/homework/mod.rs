@@ -20,7 +20,7 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::site::hand_in::{HandIn, Run, kept_runs, name_field, signed_name};
+use crate::ui::site::hand_in::{HandIn, Run, instructions, kept_runs, name_field, signed_name};
 use crate::ui::site::map::{has_course, page_link};
 use crate::ui::site::progress::{frame_warning, may_go};
 use import_export::Transfer;
@@ -77,6 +77,7 @@ pub fn Tasks(props: &Props) -> Html {
             } else if has_course() {
                 <p>{ page_link(strings, Page::Course, "") }</p>
             }
+            { instructions(strings, &props.query) }
             if is_here { <p>{ lab.tasks_intro }</p> }
             { frame_warning("notice", lang) }
             { may_go(lang) }
