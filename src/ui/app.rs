@@ -24,7 +24,7 @@ use yew::prelude::*;
 /// The whole page.
 #[component]
 pub fn App() -> Html {
-    let hash = use_hash();
+    let (hash, visit) = use_hash();
     let route = Route::parse(&hash);
     let settings = use_state(Settings::load);
     use_language_of(&route, &settings);
@@ -51,10 +51,10 @@ pub fn App() -> Html {
         Route::Lesson(_) if asks_designer(&hash) => {
             html! { <ChunkPage key="designer" chunk={chunks::DESIGNER_CHUNK} /> }
         }
-        Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={&*hash} chunk={chunks::STORY_CHUNK} /> },
+        Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={visit} chunk={chunks::STORY_CHUNK} /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each address is a run of its own, and so a page of its own.
-            html! { <OneLesson key={&*hash} {route} /> }
+            html! { <OneLesson key={visit} {route} /> }
         }
         Route::Page(page, detail) => beside(page, detail, settings.lang),
         Route::Lesson(_) | Route::NotFound => not_found(Strings::of(settings.lang)),
@@ -128,15 +128,18 @@ fn current_hash() -> AttrValue {
     site_url::asked().into()
 }
 
-/// The location that the address requests, updated as it changes.
+/// The location that the address requests, and how often the reader has gone to another. A page may rewrite its own
+/// address, so the same location can be a new visit.
 #[hook]
-fn use_hash() -> AttrValue {
-    let hash = use_state(current_hash);
+fn use_hash() -> (AttrValue, usize) {
+    let hash = use_state(|| (current_hash(), 0));
     {
         let hash = hash.setter();
         use_effect_with((), move |()| {
+            let mut visit = 0;
             let listener = EventListener::new(&window(), "hashchange", move |_| {
-                hash.set(current_hash());
+                visit += 1;
+                hash.set((current_hash(), visit));
                 window().scroll_to_with_x_and_y(0.0, 0.0);
             });
             move || drop(listener)

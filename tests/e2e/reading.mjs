@@ -45,7 +45,11 @@ export default {
     const letters = await smallestLetters(page);
     assert.ok(letters >= 13.95, `letters of ${letters} px`);
     await page.emulateMedia({ media: 'print' });
-    assert.equal(await page.locator('.reader .answer:not([open]), .reader__play:visible').count(), 0);
+    assert.equal(await page.locator('.reader .answer:visible, .reader__play:visible').count(), 0);
+    const [asked, answered] = await Promise.all(['.reader__question > h3', '.reader__answers h3:visible'].map((it) => page.locator(it).allTextContents()));
+    assert.ok(asked.length > 5);
+    assert.deepEqual(answered, asked);
+    assert.ok((await top(page.locator('.reader__answers'))) > (await top(page.locator('#read-sources'))));
     assert.equal(await page.locator('.reader__layer:visible').count(), await page.locator('.reader__layer').count());
     await page.emulateMedia({ media: 'screen' });
     await page.locator('.reader .answer[open]').first().waitFor({ state: 'detached' });
@@ -76,6 +80,21 @@ export default {
     await lesson.show('story');
     await page.reload();
     await page.locator('[data-role=run]').waitFor();
+  },
+
+  async 'it opens at the story that the reader came from, has that address, and begins with the rules on one screen'(visits) {
+    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?story=reads' });
+    const { page } = lesson;
+    await lesson.show('more');
+    assert.match(page.url(), /raft\?read=story.reads&story=reads$/);
+    assert.ok(Math.abs((await top(page.locator('.reader [data-story=reads]'))) - 60) < 10);
+    await page.locator('.reader__contents a').first().click();
+    assert.match(page.url(), /\?read=rules&story=reads$/);
+    const rules = await page.locator('.rules').boundingBox();
+    assert.ok(rules.y >= 0 && rules.y + rules.height <= LAPTOP.height);
+    assert.equal(await page.locator('[data-role=rounds] [role=img]').last().getAttribute('aria-label'), 'S1 → C1');
+    await lesson.show('story');
+    assert.match(page.url(), /raft\?story=reads$/);
   },
 
   async 'an answer unfolds its explanation, on a phone, in Chinese and dark, and axe finds nothing'(visits) {

@@ -1,6 +1,6 @@
 //! The tabs beside the story. They are part of the panels' chunk.
 
-use super::reading::more_panel;
+use super::reading::at_story;
 use super::setup::SetupPanel;
 use super::tasks::TasksPanel;
 use super::tracks::track_tasks;
@@ -11,6 +11,7 @@ use crate::session::asked_rule;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::lab::{Lab, Panel};
 use crate::ui::model::act::Act;
+use crate::ui::model::story_progress::StoryId;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.
@@ -40,6 +41,12 @@ fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
     Some(html! { <p class="sections">{ for sections.into_iter().map(button) }</p> })
 }
 
+/// The story that the reader has chosen or begun.
+fn story_under_way(props: &Props) -> Option<&'static str> {
+    let story = StoryId::running(crate::ui::browser::chunks::opening(props.lesson)?, &props.params)?;
+    (story.place > 0 || props.story.iter().skip(1).any(|card| card.reached.is_some())).then(|| story.name())
+}
+
 fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     let (prose, specs, seed, on) = (props.prose, props.specs, props.seed, props.on.clone());
     let (params, course) = (props.params.clone(), props.course.clone());
@@ -53,7 +60,7 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
         SETUP_TAB => {
             html! { <SetupPanel lesson={props.lesson} {specs} {params} {seed} {course} {on} /> }
         }
-        _ => more_panel(prefs.strings(), props.lesson, prose, course.as_deref()),
+        _ => at_story(props.lesson, prose, course.as_deref(), story_under_way(props)),
     }
 }
 

@@ -35,8 +35,22 @@ pub fn handlers(entry: &Entry) -> BTreeSet<&'static str> {
     found
 }
 
+/// What a lesson's rules write as code is a name in its protocol.
+fn assert_rules_use_its_names(entry: &Tested, source: &str) {
+    let known = BTreeSet::from_iter(source.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_'));
+    for (id, _, html) in
+        Lang::ALL.iter().flat_map(|lang| entry.prose(*lang)).filter(|it| ["rules", "rules.run"].contains(&it.0))
+    {
+        let after_script = html.rsplit("</pre>").next().unwrap_or(html);
+        for name in after_script.split("<code>").skip(1).filter_map(|rest| rest.split('<').next()) {
+            assert!(known.contains(name), "{id}: the protocol has no `{name}`");
+        }
+    }
+}
+
 pub fn every_handler_that_a_lesson_names_is_in_its_source(entry: &Tested) {
     let (id, source) = (entry.about.id, entry.source());
+    assert_rules_use_its_names(entry, &super::teaching::plain(&source.html));
     let handlers = handlers(entry);
     assert!(handlers.len() >= 3, "{id}: {handlers:?}");
     let function = |handler| source.function(handler).unwrap_or_else(|| panic!("{id}: no function `{handler}`"));

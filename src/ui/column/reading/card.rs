@@ -64,7 +64,7 @@ pub(super) fn CardView(Props { card, anchor, story, source }: &Props) -> Html {
                     if card.replay.is_some() { <p class="reader__switch">{ for [0, 1].map(switch) }</p> }
                 </div>
                 <figure class="reader__figure reader__layers" data-role="figure">{ for figures }</figure>
-                <a class="btn reader__play" href={place::away(route.card_hash(story, card.id))}>
+                <a class="btn reader__play" href={route.card_hash(story, card.id)}>
                     { icon(Sign::Play) }{ strings.play }<span class="unseen">{ ": " }{ title }</span>
                 </a>
             </section>

@@ -1,5 +1,6 @@
 //! The tab *Reading*: the lesson as one illustrated page. It is a chunk of its own, so that no task waits for it.
 
+mod answers;
 mod card;
 mod contents;
 mod figure;
@@ -7,6 +8,7 @@ mod page;
 mod place;
 mod printing;
 mod question;
+mod rules;
 mod sections;
 mod stories;
 
@@ -27,7 +29,12 @@ pub(in crate::ui) static READING: DrawReading = |source| html! { <page::Reading 
 
 /// The page: every card of every story beside its figure, and then explanations, mistakes and sources.
 pub fn more_panel(_: &Strings, lesson: &'static str, prose: Prose, course: Option<&Part>) -> Html {
-    html! { <Loader source={Source { lesson, prose, course: course.cloned() }} /> }
+    at_story(lesson, prose, course, None)
+}
+
+/// The same for a reader who comes from one of the stories.
+pub(super) fn at_story(lesson: &'static str, prose: Prose, course: Option<&Part>, story: Option<&'static str>) -> Html {
+    html! { <Loader source={Source { lesson, prose, course: course.cloned(), story }} /> }
 }
 
 /// The page, once its chunk has loaded.
@@ -56,6 +63,8 @@ pub(in crate::ui) struct Source {
     lesson: &'static str,
     prose: Prose,
     course: Option<Part>,
+    /// The story at which it opens, unless the address names a part.
+    story: Option<&'static str>,
 }
 
 impl Source {

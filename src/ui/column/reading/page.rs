@@ -3,7 +3,7 @@
 use super::contents::{Contents, Entry};
 use super::place::use_place;
 use super::stories::use_stories;
-use super::{Source, printing, sections};
+use super::{Source, answers, printing, rules, sections};
 use crate::lessons::{abouts, position};
 use crate::strings::ReadingStrings;
 use crate::ui::browser::prose::prose_text;
@@ -38,15 +38,17 @@ pub(super) fn Reading(Props { source }: &Props) -> Html {
     let width = if is_beside { room - SENTENCES } else { room }.min(*FIGURE.end());
     let stories = use_stories(source, width, lang);
     let is_whole = stories.is_some() && source.prose.is_whole();
-    use_place(is_whole);
+    use_place(is_whole, source.story);
     let (title, hook) = source.prose.get("hook").unwrap_or_default();
     let lesson = position(source.lesson).map_or("", |place| abouts()[place].title.get(lang));
     let mut parts: Vec<(Entry, Html)> = Vec::new();
     if let Some(stories) = &stories {
+        parts.extend(rules::part(source));
         parts.extend(stories.iter().enumerate().map(|(k, story)| story.part(source, (k + 1, stories.len()), lang)));
         parts.extend(sections::all(source, lang));
     }
-    let (entries, parts): (Vec<Entry>, Vec<Html>) = parts.into_iter().unzip();
+    let keyed = |(entry, part): (Entry, Html)| (entry.clone(), html! { <key={entry.anchor}>{ part }</> });
+    let (entries, parts): (Vec<Entry>, Vec<Html>) = parts.into_iter().map(keyed).unzip();
     html! {
         <>
             <Sheet css={logs::STYLE} />
@@ -60,9 +62,12 @@ pub(super) fn Reading(Props { source }: &Props) -> Html {
                         <h2>{ title }</h2>
                         { prose_text(hook) }
                     </header>
-                    { for parts }
+                    <>{ for parts }</>
                     if stories.is_none() { <p class="quiet" role="status">{ strings.playing }</p> }
-                    if is_whole { { sections::pages(source, lang) } }
+                    if let Some(stories) = stories.filter(|_| is_whole) {
+                        { answers::section(stories.iter().flat_map(|it| &it.passages), source.prose, lang) }
+                        { sections::pages(source, lang) }
+                    }
                 </div>
             </div>
         </>

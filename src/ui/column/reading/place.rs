@@ -21,9 +21,15 @@ pub fn address(route: &LessonRoute, anchor: &str) -> String {
     route.hash_with(&format!("{READ}={anchor}"))
 }
 
-/// An address that leaves the page. A browser does not follow a link to the address that it is at, so that one is changed.
-pub fn away(address: String) -> String {
-    if address == site_url::asked() { address.replacen('?', "?again=1&", 1) } else { address }
+/// Makes the page's address name this part, or none. The rest stays, since it says whose run the lesson has.
+fn set_address(anchor: Option<&str>) {
+    let hash = site_url::asked();
+    let (path, query) = hash.split_once('?').unwrap_or((&hash, ""));
+    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(READ));
+    // A page that was made for one language has it only while its address has no route.
+    let own = [anchor.map(|it| format!("{READ}={it}")), site_url::lang().map(|it| format!("lang={}", it.tag()))];
+    let query = Vec::from_iter(own.iter().flatten().map(String::as_str).chain(others)).join("&");
+    site_url::replace(format!("{path}?{query}").trim_end_matches('?'));
 }
 
 fn show(anchor: &str) {
@@ -39,6 +45,7 @@ pub fn go(anchor: &str) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
+            set_address(Some(&anchor));
             show(&anchor);
         }
     })
@@ -46,14 +53,23 @@ pub fn go(anchor: &str) -> Callback<MouseEvent> {
 
 /// Once the page is whole, scrolls to where it was left or to the part that the address names. Keeps the place from then on.
 #[hook]
-pub fn use_place(is_whole: bool) {
+pub fn use_place(is_whole: bool, story: Option<&'static str>) {
     let entry = use_memo((), |()| resume::entry().unwrap_or_default());
     let left_at = *use_memo((), |()| resume::read_at(&entry));
     use_effect_with(entry.clone(), move |entry| {
         let entry = entry.clone();
         resume::set_read_at(&entry, left_at.or(Some(0)));
+        let is_routeless = site_url::lang().is_some();
+        if asked(&site_url::asked(), READ).is_none() {
+            set_address(Some(&story.map_or_else(|| "1".to_owned(), |name| format!("story.{name}"))));
+        }
         // In the same entry of the history, the reader has chosen another tab.
-        move || _ = (resume::entry().as_ref() == Some(&entry)).then(|| resume::set_read_at(&entry, None))
+        move || {
+            if resume::entry().as_ref() == Some(&entry) {
+                resume::set_read_at(&entry, None);
+                if is_routeless { site_url::replace("") } else { set_address(None) }
+            }
+        }
     });
     use_effect_with(is_whole, move |is_whole| {
         let window = web_sys::window().filter(|_| *is_whole);

@@ -51,7 +51,7 @@ pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
 }
 
 fn stored(source: &Source, name: &str) -> String {
-    place::away(LessonRoute { show: Some(name.to_owned()), ..source.route() }.hash())
+    LessonRoute { show: Some(name.to_owned()), ..source.route() }.hash()
 }
 
 fn hides_solutions(source: &Source) -> bool {

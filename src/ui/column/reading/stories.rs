@@ -22,7 +22,7 @@ use yew::prelude::*;
 /// A story that was played.
 pub struct Story {
     id: StoryId,
-    passages: Vec<Passage>,
+    pub passages: Vec<Passage>,
 }
 
 type Stories = Option<Rc<[Story]>>;

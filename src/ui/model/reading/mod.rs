@@ -1,6 +1,7 @@
 //! A story as the tab *Reading* has it: its cards and questions in order, each taken from the story's own run.
 
 mod figure;
+pub mod normal_run;
 #[cfg(all(test, not(feature = "split")))]
 mod tests;
 

@@ -75,3 +75,24 @@ fn a_figure_is_cropped_to_its_nodes_and_a_replay_ends_otherwise() {
     let replay = cards.iter().find_map(|card| card.replay.as_ref()).unwrap();
     assert!(replay.figure.words.contains("2×") && replay.outcomes[0] != replay.outcomes[1], "{}", replay.figure.words);
 }
+
+#[test]
+fn six_lessons_have_a_run_without_faults_and_a_line_for_each_of_its_rounds() {
+    use normal_run::{NormalRun, SECTION};
+    let expected: [(&str, &[usize]); 6] = [
+        ("retry", &[1, 1]),
+        ("voting", &[3, 3, 1]),
+        ("consistent-hashing", &[1, 1, 1, 1]),
+        ("paxos", &[5, 5, 5, 10]),
+        ("raft", &[4, 4, 4, 4, 1, 4, 4, 1]),
+        ("pbft", &[1, 3, 9, 12, 4]),
+    ];
+    for (id, messages) in expected {
+        for lang in Lang::ALL {
+            let html = prose(id, lang).iter().find(|section| section.0 == SECTION).unwrap().2;
+            let run = NormalRun::play(find(id).unwrap().opening, html).expect(id);
+            assert_eq!(Vec::from_iter(run.rounds.iter().map(Vec::len)), messages, "{id}");
+            assert_eq!(html.matches("<li>").count(), messages.len(), "{id}");
+        }
+    }
+}
