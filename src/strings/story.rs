@@ -20,11 +20,12 @@ super::tables! {
     undo: "Undo", "撤销";
     moved: "“{0}” is now moment {1}.", "“{0}”现在是第 {1} 个片刻。";
     deleted: "“{0}” was deleted.", "已删除“{0}”。";
-    replaced: "Your earlier story was replaced. “Undo” brings it back.", "原来的故事已被替换，按“撤销”可以恢复。";
+    replaced: "Your earlier story was replaced. A button at the top brings it back.", "原来的故事已被替换，可以用页面顶部的按钮恢复。";
+    restore: "Bring back “{0}”", "恢复“{0}”";
     begin_new: "Begin a new story", "开始新的故事";
     save_file: "Save as a file", "保存为文件";
     open_file: "Open a file", "打开文件";
-    share: "Share it", "分享";
+    share: "Share", "分享";
     link: "Link to the story", "故事的链接";
     link_note: "The link holds the story as it is now. After a change, copy it again.", "链接里是故事现在的内容。修改之后请重新复制。";
     link_long: "This story is too long for a link, which has at most 16,000 characters. Share its file, or split it.", "故事太长，放不进最多 16,000 个字符的链接。请分享文件，或把它拆开。";
@@ -36,8 +37,8 @@ super::tables! {
     // A moment's form
     title: "Title", "标题";
     text: "Sentences", "正文";
-    text_help: "At most {0} lines, with {1} characters in all.", "最多 {0} 行，共 {1} 个字符。";
-    numbers: "Keep the card's arrows and numbers. Line 1 goes with number 1, and so on.", "保留卡片的箭头和编号。第 1 行对应编号 1，依此类推。";
+    text_help: "Up to {0} points, with {1} characters in all. Press Enter to begin the next.", "最多 {0} 条，共 {1} 个字符。按回车键开始下一条。";
+    numbers: "At a lesson's card, keep its arrows and numbers. Your first point goes with number 1, and so on.", "若这一刻是课中的卡片，保留它的箭头和编号。第 1 条对应编号 1，依此类推。";
     ask: "Ask a question after these sentences (optional)", "在正文之后提一个问题（可选）";
     question: "Question", "问题";
     answer: "Answer", "答案";
@@ -51,7 +52,6 @@ super::tables! {
     // The presentation
     loading: "Replaying the story's runs…", "正在重放故事中的运行……";
     by_sharer: "The words of this story are its author's, not Netsplit's.", "这个故事的文字出自它的作者，不是 Netsplit 的课文。";
-    keys: "Go on with a clicker, the arrow keys or the buttons below.", "用翻页笔、方向键或下方的按钮翻页。";
     copy: "Edit a copy", "编辑副本";
     end: "End of the story", "故事到此结束";
     full_screen: "Full screen", "全屏";

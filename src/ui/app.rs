@@ -154,7 +154,8 @@ fn use_language_of(route: &Route, settings: &UseStateHandle<Settings>) {
     let asked = match route {
         Route::Lesson(route) => route.lang,
         Route::Page(Page::Course | Page::Tasks, course) => only_lang(course),
-        Route::Home | Route::Page(..) | Route::NotFound => None,
+        Route::NotFound => only_lang(&site_url::asked()),
+        Route::Home | Route::Page(..) => None,
     };
     let settings = settings.clone();
     use_effect_with(asked, move |asked| {

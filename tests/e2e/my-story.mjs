@@ -85,12 +85,15 @@ export default {
     await page.getByText('read as windows-1252').waitFor();
     await page.getByLabel('Delete: Réponse égarée').click();
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('button', { name: 'Bring back “丢失”' }).click();
+    await page.getByRole('button', { name: 'Bring back “Réponse égarée”' }).click();
     await page.getByRole('link', { name: 'Put it in a course' }).click();
     await page.getByText('Its tasks: 0.').waitFor();
     await page.getByRole('link', { name: 'Open the course' }).click();
     await page.getByRole('link', { name: 'Réponse égarée' }).click();
-    await page.locator('[data-role=onward]').click();
+    await page.getByRole('button', { name: 'Continue' }).click();
     await teacher.until({ digest });
+    assert.ok((await page.locator('.stage').boundingBox()).height > 400, 'a phone has room for the picture');
     await page.getByRole('link', { name: 'End presenting' }).click();
     await page.locator('html:not(.presenter) [data-role=own-stories]').waitFor();
   },

@@ -15,11 +15,19 @@ use yew::prelude::*;
 /// The screen wake lock, once the browser has granted it. `None` when it is no longer wanted.
 type Lock = Rc<RefCell<Option<JsValue>>>;
 
+/// The properties of [`Awake`].
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// False leaves it to the reader to ask for full screen.
+    #[prop_or(true)]
+    pub full_screen: bool,
+}
+
 /// Shows the page full screen and keeps the screen awake while this component is mounted. A reader who exits full
 /// screen keeps their place on the page.
 #[component]
-pub fn Awake() -> Html {
-    use_effect_with((), |()| {
+pub fn Awake(props: &Props) -> Html {
+    use_effect_with(props.full_screen, |full_screen| {
         let document = web_sys::window().and_then(|window| window.document());
         let lock: Lock = Rc::new(RefCell::new(Some(JsValue::NULL)));
         let listener = document.as_ref().map(|document| {
@@ -30,7 +38,7 @@ pub fn Awake() -> Html {
         keep_lit(&lock);
         // After a reload there is no gesture, and the browser would refuse.
         let root = document.as_ref().and_then(|it| it.document_element());
-        if let Some(root) = root.filter(|_| has_gesture()) {
+        if let Some(root) = root.filter(|_| *full_screen && has_gesture()) {
             spawn_local(async move {
                 ask(&root, "requestFullscreen").await;
             });
@@ -51,6 +59,16 @@ pub fn Awake() -> Html {
         }
     });
     Html::default()
+}
+
+pub(in crate::ui) fn toggle_full_screen() {
+    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    spawn_local(async move {
+        match document.fullscreen_element() {
+            Some(_) => ask(&document, "exitFullscreen").await,
+            None => ask(&document.document_element().into(), "requestFullscreen").await,
+        };
+    });
 }
 
 fn is_in_lecture() -> bool {

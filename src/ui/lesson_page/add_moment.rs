@@ -79,7 +79,7 @@ fn AddMoment(props: &Props) -> Html {
         story.add(moment, lang).map(|()| set.set(Some((story.moments.len(), my_story::keep(&story)))))
     };
     let Some((number, is_kept)) = *added else {
-        return html! { <MomentForm moment={props.moment.clone()} action={strings.add} on_save={Callback::from(on_save)} /> };
+        return html! { <MomentForm moment={props.moment.clone()} is_kept=false on_save={Callback::from(on_save)} /> };
     };
     html! {
         <>

@@ -9,7 +9,7 @@ use crate::i18n::Lang;
 use crate::session::Session;
 use crate::sim::digest_hex;
 use crate::strings::StoryStrings;
-use crate::ui::browser::awake::Awake;
+use crate::ui::browser::awake::{Awake, toggle_full_screen};
 use crate::ui::browser::chunks;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::act::Act;
@@ -32,7 +32,8 @@ pub(in crate::ui) struct Presentation {
     /// The run of each moment. The stage gets a copy, so an act of the presenter changes no moment.
     pub runs: Vec<Box<dyn Session>>,
     pub position: Cell<Position>,
-    pub is_full_screen: Cell<bool>,
+    /// Whether its author presents it from the editor.
+    pub is_own: bool,
     /// Where its button for leaving leads.
     pub exit: String,
     /// Makes it the reader's own story, unless it is that already.
@@ -129,7 +130,7 @@ impl Presentation {
         match self.position.get() {
             Position::Moment(..) => None,
             Position::Opening => {
-                let content = html! { <p class="quiet">{ strings.keys }<br />{ strings.by_sharer }</p> };
+                let content = html! { if !self.is_own { <p class="quiet">{ strings.by_sharer }</p> } };
                 Some(slide(
                     &self.lessons(lang),
                     self.story.name(),
@@ -161,7 +162,7 @@ impl Presentation {
         html! {
             <div class="hall__lectern" role="group" aria-label={common.presenter}>
                 if let Position::Moment(place, _) = position {
-                    <span class="hall__counter" data-role="counter">{ place + 1 }{ "/" }{ self.runs.len() }</span>
+                    <span class="hall__counter" data-role="counter"><span>{ self.runs[place].about().title.get(page.lang()) }{ " · " }</span>{ place + 1 }{ "/" }{ self.runs.len() }</span>
                 } else if let Some(on_copy) = &self.on_copy {
                     <button type="button" class="btn" onclick={on_copy}>{ strings.copy }</button>
                 }
@@ -192,8 +193,8 @@ impl Hosting for Presentation {
             Msg::Act(Act::StoryBack) => here.previous(&self.story),
             Msg::Act(Act::Rerun) => Position::Opening,
             Msg::Act(Act::Presenter) => {
-                self.is_full_screen.set(!self.is_full_screen.get());
-                return true;
+                toggle_full_screen();
+                return false;
             }
             Msg::Act(Act::Quiz) => return false,
             Msg::Act(Act::Onward) => return self.update(page, ctx, Msg::Act(Act::TogglePlay)),
@@ -218,7 +219,7 @@ impl Hosting for Presentation {
             <>
                 <h1 class="unseen">{ self.story.name() }</h1>
                 if page.panes.inside { <div class="lesson__over">{ page.inspector(ctx, status) }</div> }
-                <section class="lesson__stage" aria-label={strings.stage_name} data-role="run" data-step={status.step.to_string()}
+                <section class="lesson__stage" data-has-card={page.data.staged.map(|_| "")} aria-label={strings.stage_name} data-role="run" data-step={status.step.to_string()}
                     data-now-us={status.now.0.to_string()} data-digest={page.data.digest.map(digest_hex)} data-playing={page.is_playing().to_string()}>
                     { page.tool_bar() }
                     // A stage keeps its layout, which another lesson cannot use.
@@ -235,7 +236,7 @@ impl Hosting for Presentation {
                 { notices(strings, &page.news.notices, &page.links.dismiss) }
                 <Sheet css={STYLE} />
                 <Remote on={&page.links.act} />
-                if self.is_full_screen.get() { <Awake /> }
+                <Awake full_screen={self.is_own} />
             </>
         }
     }

@@ -19,8 +19,8 @@ thread_local! {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub moment: Moment,
-    /// The label of the button that saves.
-    pub action: &'static str,
+    /// Whether the story has it already. Then it may be at a card although it has no numbers.
+    pub is_kept: bool,
     /// It may refuse, with the reason.
     pub on_save: Callback<Moment, Result<(), String>>,
 }
@@ -45,6 +45,9 @@ pub fn MomentForm(props: &Props) -> Html {
     let line = |label: &'static str, value: &str, change| {
         html! { <label class="field"><span>{ label }</span><input value={value.to_owned()} oninput={changing(change)} autocomplete="off" /></label> }
     };
+    let sentence = |label: &'static str, value: &str, change| {
+        html! { <label class="field"><span>{ label }</span><textarea rows="2" value={value.to_owned()} oninput={changing(change)} /></label> }
+    };
     let submit = {
         let (draft, error, on_save) = ((*draft).clone(), error.setter(), props.on_save.clone());
         move |event: SubmitEvent| {
@@ -62,7 +65,7 @@ pub fn MomentForm(props: &Props) -> Html {
                 <textarea rows="7" value={draft.text.clone()} oninput={changing(|it, typed| it.text = typed)} />
                 <small class="field__help">{ fill(strings.text_help, &[&LINES_MAX.to_string(), &TEXT_CHARS_MAX.to_string()]) }</small>
             </label>
-            if original.has_numbers {
+            if original.has_numbers || props.is_kept {
                 <label class="check">
                     <input type="checkbox" checked={draft.has_numbers} oninput={changing(|it, _| it.has_numbers ^= true)} />
                     <span>{ strings.numbers }</span>
@@ -70,12 +73,12 @@ pub fn MomentForm(props: &Props) -> Html {
             }
             <details open={has_question}>
                 <summary>{ strings.ask }</summary>
-                { line(strings.question, &draft.question, |it, typed| it.question = typed) }
+                { sentence(strings.question, &draft.question, |it, typed| it.question = typed) }
                 { line(strings.answer, &draft.answer, |it, typed| it.answer = typed) }
-                { line(strings.reason, &draft.reason, |it, typed| it.reason = typed) }
+                { sentence(strings.reason, &draft.reason, |it, typed| it.reason = typed) }
             </details>
             if let Some(why) = &*error { <p class="notice notice--bad" role="alert">{ why }</p> }
-            <button type="submit" class="btn btn--primary">{ props.action }</button>
+            <button type="submit" class="btn btn--primary">{ if props.is_kept { strings.save } else { strings.add } }</button>
         </form>
     }
 }

@@ -7,6 +7,8 @@ use crate::ui::model::my_story::Story;
 const STORY: &str = "my-story";
 /// The story before its last change.
 const BEFORE: &str = "my-story.before";
+/// The last story that another has taken the place of. It outlasts any changes of that other.
+const REPLACED: &str = "my-story.replaced";
 
 pub fn text() -> String {
     storage::get(STORY).unwrap_or_default()
@@ -26,6 +28,19 @@ pub fn keep(story: &Story) -> bool {
 /// Keeps a change that [`undo`] passes over, such as a letter of the title.
 pub fn amend(story: &Story) -> bool {
     storage::set(STORY, &story.write())
+}
+
+/// Keeps the present story aside, before `other` takes its place. Returns whether there was one to lose.
+pub fn set_aside(other: &Story) -> bool {
+    let is_lost = kept(Lang::En).map_or(true, |own| !own.moments.is_empty() && own != *other);
+    if is_lost {
+        storage::set(REPLACED, &text());
+    }
+    is_lost
+}
+
+pub fn replaced(lang: Lang) -> Option<Story> {
+    Story::read(&storage::get(REPLACED).filter(|it| *it != text())?, lang).ok()
 }
 
 pub fn can_undo() -> bool {

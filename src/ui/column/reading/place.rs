@@ -1,9 +1,11 @@
 //! The reader's place on the page: the addresses of its parts, and coming back to where it was left.
 
+use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::{resume, site_url};
 use crate::ui::model::route::{LessonRoute, READ, asked};
 use crate::ui::stage::focus;
 use gloo_events::EventListener;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -21,15 +23,37 @@ pub fn address(route: &LessonRoute, anchor: &str) -> String {
     route.hash_with(&format!("{READ}={anchor}"))
 }
 
-/// Makes the page's address name this part, or none. The rest stays, since it says whose run the lesson has.
-fn set_address(anchor: Option<&str>) {
+/// Gives a key of the page's address this value, or none. The rest stays, since it says whose run the lesson has.
+fn set_in_address(key: &str, value: Option<&str>) {
     let hash = site_url::asked();
     let (path, query) = hash.split_once('?').unwrap_or((&hash, ""));
-    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(READ));
-    // A page that was made for one language has it only while its address has no route.
-    let own = [anchor.map(|it| format!("{READ}={it}")), site_url::lang().map(|it| format!("lang={}", it.tag()))];
-    let query = Vec::from_iter(own.iter().flatten().map(String::as_str).chain(others)).join("&");
+    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));
+    let own = value.map(|value| format!("{key}={value}"));
+    let query = Vec::from_iter(own.as_deref().into_iter().chain(others)).join("&");
     site_url::replace(format!("{path}?{query}").trim_end_matches('?'));
+}
+
+/// Names the tab in the page's address for as long as it is open.
+#[hook]
+fn use_address(entry: Rc<String>, story: Option<&'static str>) {
+    // A page that was made for one language has it only while its address has no route.
+    let is_routeless = *use_memo((), |()| site_url::lang().is_some());
+    let first = use_memo((), |()| story.map_or_else(|| "1".to_owned(), |name| format!("story.{name}")));
+    let lang = use_prefs().lang();
+    use_effect_with(is_routeless.then_some(lang), move |&lang| {
+        lang.inspect(|lang| set_in_address("lang", Some(lang.tag())));
+        if asked(&site_url::asked(), READ).is_none() {
+            set_in_address(READ, Some(&first));
+        }
+        move || match lang {
+            _ if resume::entry().as_ref() != Some(&entry) => {}
+            Some(lang) => {
+                site_url::replace("");
+                site_url::turn(lang);
+            }
+            None => set_in_address(READ, None),
+        }
+    });
 }
 
 fn show(anchor: &str) {
@@ -45,7 +69,7 @@ pub fn go(anchor: &str) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
-            set_address(Some(&anchor));
+            set_in_address(READ, Some(&anchor));
             show(&anchor);
         }
     })
@@ -59,18 +83,10 @@ pub fn use_place(is_whole: bool, story: Option<&'static str>) {
     use_effect_with(entry.clone(), move |entry| {
         let entry = entry.clone();
         resume::set_read_at(&entry, left_at.or(Some(0)));
-        let is_routeless = site_url::lang().is_some();
-        if asked(&site_url::asked(), READ).is_none() {
-            set_address(Some(&story.map_or_else(|| "1".to_owned(), |name| format!("story.{name}"))));
-        }
         // In the same entry of the history, the reader has chosen another tab.
-        move || {
-            if resume::entry().as_ref() == Some(&entry) {
-                resume::set_read_at(&entry, None);
-                if is_routeless { site_url::replace("") } else { set_address(None) }
-            }
-        }
+        move || _ = (resume::entry().as_ref() == Some(&entry)).then(|| resume::set_read_at(&entry, None))
     });
+    use_address(entry.clone(), story);
     use_effect_with(is_whole, move |is_whole| {
         let window = web_sys::window().filter(|_| *is_whole);
         let listener = window.and_then(|window| {

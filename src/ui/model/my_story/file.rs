@@ -67,7 +67,9 @@ fn entries(text: &str, lang: Lang) -> Result<Vec<Entry>, Fault> {
         let continues = can_continue && (!looks_named || raw.starts_with(char::is_whitespace));
         match (field, all.last_mut()) {
             (Some(&(field, _)), _) => all.push(Entry { line, field, value: value.to_owned() }),
-            (None, Some(last)) if continues => {
+            (None, Some(last))
+                if continues && (last.field != Field::Run || words.bytes().all(|it| it.is_ascii_graphic())) =>
+            {
                 let is_chinese = |letter: char| letter >= '\u{2e80}';
                 let is_joined = last.field == Field::Run || last.value.is_empty() || last.value.ends_with(is_chinese);
                 last.value.extend([if is_joined { "" } else { " " }, &words]);

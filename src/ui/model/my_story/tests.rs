@@ -66,6 +66,7 @@ fn a_damaged_file_names_its_line_and_the_cause() {
         ("Question: Ask again?\n", "", 4, "needs a question"),
         ("Moment: A leader\n", "", 13, "twice"),
         ("Moment: The reply is lost\n", "", 4, "wrong place"),
+        ("\n\nMoment: A leader", "\n多写的一句。\nMoment: A leader", 12, "must begin"),
         ("Numbers: yes", "Numbers: 3", 10, "yes"),
         ("Run: 2.", "Run: 2.A", 11, "damaged"),
         (last, "Moment: Cut off", 13, "no line “Run:”"),

@@ -39,6 +39,7 @@ pub fn SavePackage(props: &Props) -> Html {
     let mut syllabus = props.syllabus.clone();
     let has_assignments = !std::mem::take(&mut syllabus.assignments).is_empty();
     let is_empty = syllabus.is_empty();
+    let has_tasks = !syllabus.rules(chunks::entry, &[]).tasks.is_empty();
     let press = {
         let (is_busy, failed) = (is_busy.setter(), failed.setter());
         move |_: MouseEvent| {
@@ -56,7 +57,9 @@ pub fn SavePackage(props: &Props) -> Html {
             <button type="button" class="btn" onclick={press} disabled={*is_busy || is_empty} data-role="package">
                 if *is_busy { { lang.pick("Packing…", "正在打包……") } } else { { lang.pick("Download for an LMS (SCORM)", "下载学习平台用的课件包（SCORM）") } }
             </button>
-            if !is_empty {
+            if !is_empty && !has_tasks {
+                <p class="quiet">{ lang.pick("This course sets no task, so its package reports no score.", "这个课程安排没有布置任务，所以课件包不上报成绩。") }</p>
+            } else if has_tasks {
                 <p class="quiet" data-role="package-settings">{ lang.pick(
                     "A package reports a score from 0 to 100. In Moodle, leave “Maximum grade” at 100, “Grading method” at “Highest grade” and “Force new attempt” at “No”, and set the weight in the gradebook. Do not lower the maximum: Moodle would then give full marks for only a part of the work.",
                     "课件包上报的成绩为 0 到 100 分。在 Moodle 中，请保持“最高分”（Maximum grade）为 100，“评分方法”（Grading method）为“最高分”（Highest grade），“强制新的尝试”（Force new attempt）为“否”，权重在成绩簿中设置。请勿调低最高分，否则只完成部分任务，Moodle 也会给满分。",

@@ -113,7 +113,12 @@ fn use_syllabus() -> UseStateHandle<Syllabus> {
 fn of_address() -> Syllabus {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     match Route::parse(&hash.unwrap_or_default()) {
-        Route::Page(Page::Teach, query) => known(Syllabus::read(&query).unwrap_or_default()),
+        Route::Page(Page::Teach, query) => known(Syllabus::read(&query).unwrap_or_else(|_| {
+            // The words are typed before any lesson is ticked, and a course needs one to be read.
+            let mut begun = Syllabus::read(&format!("l=none&{query}")).unwrap_or_default();
+            begun.course.lessons.clear();
+            begun
+        })),
         _ => Syllabus::default(),
     }
 }

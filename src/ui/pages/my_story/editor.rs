@@ -83,7 +83,7 @@ fn apply(change: Change, lang: Lang) -> Option<Outcome> {
             story.moments.remove(place);
         }
         Change::Replace(other, remark) => {
-            let replaced = (!story.moments.is_empty()).then_some(strings.replaced);
+            let replaced = my_story::set_aside(&other).then_some(strings.replaced);
             (outcome.news, story) = (Vec::from_iter(remark.as_deref().into_iter().chain(replaced)).join(" "), other);
         }
     }
@@ -91,12 +91,30 @@ fn apply(change: Change, lang: Lang) -> Option<Outcome> {
     Some(Outcome { error: (!is_kept).then(|| strings.not_kept.to_owned()), ..outcome })
 }
 
+/// What came of *Edit a copy*, if the teacher arrives from there.
+fn arrival(strings: &StoryStrings) -> Outcome {
+    let copy = asked(&site_url::asked(), "copy").map(str::to_owned);
+    site_url::replace(MY_STORY);
+    match copy.as_deref() {
+        Some("replaced") => Outcome { news: strings.replaced.to_owned(), ..Outcome::default() },
+        Some(_) => Outcome { error: Some(strings.not_kept.to_owned()), ..Outcome::default() },
+        None => Outcome::default(),
+    }
+}
+
+fn restore_button(on: &Callback<Change>, lang: Lang) -> Option<Html> {
+    let story = my_story::replaced(lang)?;
+    let words = fill(StoryStrings::of(lang).restore, &[story.name()]);
+    Some(
+        html! { <button type="button" class="btn" onclick={on.reform(move |_| Change::Replace(story.clone(), None))}>{ words }</button> },
+    )
+}
+
 #[component]
 pub fn Editor() -> Html {
     let lang = use_prefs().lang();
     let strings = StoryStrings::of(lang);
-    let news = || asked(&site_url::asked(), "replaced").map_or("", |_| strings.replaced).to_owned();
-    let outcome = use_state(|| Outcome { news: news(), ..Outcome::default() });
+    let outcome = use_state(|| arrival(strings));
     use_other_tabs();
     use_effect_with(outcome.clone(), |outcome| outcome.focus.as_deref().map_or((), come_to));
     let set = outcome.setter();
@@ -115,6 +133,7 @@ pub fn Editor() -> Html {
             <p>{ strings.intro }</p>
             <div class="my-story__row">
                 if count > 0 { <a class="btn btn--primary" href={format!("{MY_STORY}?at=0")}>{ strings.present }</a> }
+                if count > 0 { <button type="button" class="btn" onclick={|_| come_to(".my-story .copy button, .my-story section [tabindex]")}>{ strings.share }</button> }
                 <a class={classes!("btn", (count == 0).then_some("btn--primary"))} href="#/?lessons">{ strings.to_lessons }</a>
                 { file_chooser(&on, outcome.setter(), lang) }
                 if count > 0 || kept.is_err() {
@@ -122,6 +141,7 @@ pub fn Editor() -> Html {
                     <button type="button" class="btn" onclick={on.reform(|_| Change::Replace(Story::default(), None))}>{ strings.begin_new }</button>
                 }
                 { undo(Some("undo")) }
+                { restore_button(&on, lang) }
             </div>
             if let Some(why) = outcome.error.clone().or(kept.err()) { <p class="notice notice--bad" role="alert">{ why }</p> }
             if count > 0 {
@@ -146,7 +166,7 @@ fn form((place, moment): (usize, Moment), on: &Callback<Change>, lang: Lang) -> 
     });
     html! {
         <Dialog title={strings.edit} on_close={on.reform(|()| Change::Edit(None))}>
-            <MomentForm {moment} action={strings.save} {on_save} />
+            <MomentForm {moment} is_kept=true {on_save} />
         </Dialog>
     }
 }
@@ -187,7 +207,7 @@ fn sharing(story: &Story, lang: Lang) -> Html {
                     <p class="quiet">{ strings.course_long }</p>
                 }
             } else {
-                <p class="notice">{ strings.link_long }</p>
+                <p class="notice" tabindex="-1">{ strings.link_long }</p>
             }
         </section>
     }

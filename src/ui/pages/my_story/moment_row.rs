@@ -28,10 +28,14 @@ pub struct Props {
     pub on: Callback<Change>,
 }
 
-fn picture(run: &dyn Session, has_numbers: bool, lang: Lang) -> String {
-    let card = run.story().iter().rposition(|card| has_numbers && card.reached.is_some());
-    let (staging, mut layout) =
-        (run.staging(Micros::ZERO, card.and_then(|it| run.card(it, lang)), lang), Layout::default());
+fn picture(run: &dyn Session, moment: &Moment, lang: Lang) -> String {
+    let card = run
+        .story()
+        .iter()
+        .rposition(|card| moment.has_numbers && card.reached.is_some_and(|(_, at)| at == run.status().now));
+    let mut card = card.and_then(|it| run.card(it, lang));
+    card.iter_mut().for_each(|it| it.pins.insert(moment.text.lines().count().min(it.pins.len()), None));
+    let (staging, mut layout) = (run.staging(Micros::ZERO, card, lang), Layout::default());
     layout.update(&staging, STAGE);
     let now = run.status().now;
     Board::new(staging, &layout, Showing { now, resting: true, lang, name_of: &|_| None }).still(now)
@@ -44,7 +48,7 @@ pub fn MomentRow(Props { moment, place, is_last, on }: &Props) -> Html {
     use_effect_with((moment.clone(), lang), move |(moment, _)| {
         let (moment, row) = (moment.clone(), Rc::downgrade(&set));
         spawn_local(async move {
-            let svg = replay(&moment, &row).await.map(|run| picture(&*run, moment.has_numbers, lang));
+            let svg = replay(&moment, &row).await.map(|run| picture(&*run, &moment, lang));
             row.upgrade().inspect(|row| row.set(svg.unwrap_or_default().into()));
         });
         move || drop(set)

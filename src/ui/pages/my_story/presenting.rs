@@ -126,9 +126,9 @@ async fn prepare<T>(
     let copy = story.clone();
     let host = Host::from(Presentation {
         position: Position::numbered(at, &story).into(),
-        is_full_screen: matches!(*source, Source::Browser).into(),
+        is_own: matches!(*source, Source::Browser),
         exit: source.exit(),
-        on_copy: matches!(*source, Source::Link(_)).then(|| Callback::from(move |_| edit_copy(&copy, lang))),
+        on_copy: matches!(*source, Source::Link(_)).then(|| Callback::from(move |_| edit_copy(&copy))),
         on_turn: Callback::from(move |at| site_url::replace(&source.address(at))),
         story,
         runs,
@@ -136,8 +136,12 @@ async fn prepare<T>(
     Ok(html! { <LessonPage {route} opened={OpenedRun(cell(first))} {host} /> })
 }
 
-fn edit_copy(story: &Story, lang: Lang) {
-    let replaces = my_story::kept(lang).map_or(true, |own| !own.moments.is_empty() && own != *story);
-    my_story::keep(story);
-    site_url::go_to(&format!("{MY_STORY}{}", if replaces { "?replaced=1" } else { "" }));
+fn edit_copy(story: &Story) {
+    let replaces = my_story::set_aside(story);
+    let news = match my_story::keep(story) {
+        false => "?copy=unkept",
+        true if replaces => "?copy=replaced",
+        true => "",
+    };
+    site_url::go_to(&[MY_STORY, news].concat());
 }
