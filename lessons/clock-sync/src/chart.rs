@@ -119,11 +119,13 @@ impl Chart {
             marks.extend(self.labels(row, tint, lang));
             if let Some(((from, to), ahead)) = row.interval.zip(row.stamp).filter(|it| it.1.abs() <= scale) {
                 let Point { x, y } = self.at(row.id, ahead);
-                marks.push(bar(Point { x, y }, 2.5, 24.0, colour(row.id), true));
+                // A stamp that the interval has left behind keeps clear of the row's heading.
+                let (height, gap, down) = if ahead + 5 < from { (10.0, 4.0, 7.0) } else { (24.0, 16.0, 12.0) };
+                marks.push(bar(Point { x, y }, 2.5, height, colour(row.id), true));
                 // Its label stands beside the interval, beyond a pin's circle and below its number.
-                let side = [(ahead >= to, x + 16.0, Align::Start), (ahead <= from, x - 16.0, Align::End)];
+                let side = [(ahead >= to, x + gap, Align::Start), (ahead <= from, x - gap, Align::End)];
                 if let Some((_, x, align)) = side.into_iter().find(|it| it.0 && (55.0..340.0).contains(&it.1)) {
-                    marks.push(Mark::label((x, y + 12.0), align, say!(lang, "stamp", "时间戳"), colour(row.id)));
+                    marks.push(Mark::label((x, y + down), align, say!(lang, "stamp", "时间戳"), colour(row.id)));
                 }
             }
         }

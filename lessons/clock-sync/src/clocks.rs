@@ -51,6 +51,15 @@ pub fn error_us(world: &World<ClockSync>, id: NodeId) -> i64 {
     estimate_us(world, id) - true_us(world)
 }
 
+/// How long a server's last write waited. That is not stored, but follows from the measurement that it was stamped by.
+pub fn waited_us(protocol: &ClockSync, server: &Server) -> Option<i64> {
+    let write = server.write.filter(|it| it.is_committed && !protocol.variants.has(Variant::NoWait))?;
+    let (stamp_us, since_us) = write.stamped?;
+    let sample = server.sample.filter(|it| it.answered_us <= since_us)?;
+    let width_us = stamp_us - protocol.interval(sample, since_us).earliest_us;
+    Some(width_us + width_us / 1_000 * i64::from(protocol.allowance_ppm) / 1_000)
+}
+
 /// Half the width of an interval.
 pub fn bound_ms(interval: Interval) -> i64 {
     ms((interval.latest_us - interval.earliest_us) / 2)

@@ -2,7 +2,7 @@
 
 use crate::ClockSyncLesson;
 use crate::chart::{AREA, Chart};
-use crate::clocks::{bound_ms, client, estimate_us, interval, ms, server, wall_us};
+use crate::clocks::{bound_ms, client, estimate_us, interval, ms, server, waited_us, wall_us};
 use crate::protocol::{CLIENT, Client, ClockSync, S1, S2, Server, TIME, Timer};
 use crate::words::{colour, signed, stamp_chip};
 use engine::i18n::{Lang, say};
@@ -98,6 +98,9 @@ pub fn facts(world: &World<ClockSync>, id: NodeId, lang: Lang, facts: &mut NodeF
             }
         }
         sync_facts(world, id, server, lang, facts);
+        if let Some(us) = waited_us(world.protocol(), server) {
+            facts.show(Fact::words("wait", lang.pick("commit wait", "提交等待"), in_ms(us)));
+        }
     } else if let Some(client) = client(world).filter(|_| id == CLIENT) {
         client_facts(client, lang, facts);
     } else if id == TIME {

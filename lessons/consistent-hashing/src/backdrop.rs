@@ -9,7 +9,7 @@ use super::properties::{ring_now, ring_of};
 use super::story::STORY_KEY;
 use super::view::{CENTRE, FOLLOWED, tint};
 use crate::protocol::placement::{Scheme, key_hash};
-use crate::protocol::{Key, Members, View};
+use crate::protocol::{Key, Members, Variant, View, node_label};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Align, Mark, Point, Subject, Tint, decimal, on_circle};
@@ -35,7 +35,7 @@ pub const MIDDLE: Subject = Subject::Circle(CENTRE, 75.0);
 /// and what the middle speaks of.
 pub fn key(world: &World<Ch>) -> u64 {
     let keys = is_idea(world.protocol()).then(|| idea::keys(world));
-    let middle = (member_down(world), is_copying(world));
+    let middle = (member_down(world), is_looked_up(world));
     key_of(&(Change::of(world), keys, drawn(world), stored(world), middle))
 }
 
@@ -46,16 +46,14 @@ fn drawn(world: &World<Ch>) -> Vec<Key> {
     [STORY_KEY].into_iter().chain(others).collect()
 }
 
-/// The story's key with its name, for a card to point at.
-pub fn story_key() -> Subject {
-    Subject::Circle(on_circle(CENTRE, DOTS_AT - 9.0, turns(key_hash(&STORY_KEY.to_string()))), 20.0)
+/// Some ticks and stretches at an angle, for a card to point at.
+pub fn part_of_ring(at: f64) -> Subject {
+    Subject::Circle(on_circle(CENTRE, DENSITY_FROM + 2.0, at), 16.0)
 }
 
-/// Whether a replica is passing on a write of the story's key.
-fn is_copying(world: &World<Ch>) -> bool {
-    let nodes = world.ids().filter_map(|id| world.node(id)?.storage());
-    let mut writes = nodes.flat_map(|node| &node.writes);
-    writes.any(|write| write.key == STORY_KEY)
+/// Whether a router is working on a request for the story's key.
+fn is_looked_up(world: &World<Ch>) -> bool {
+    idea::keys(world).contains(&(STORY_KEY, true))
 }
 
 fn member_down(world: &World<Ch>) -> Option<NodeId> {
@@ -127,13 +125,6 @@ fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) 
     if let Some(id) = member_down(world).filter(|_| !change.real) {
         return say!(lang, "S{id} is down,\nbut still in\nthe ring", "S{id} 已崩溃，\n但仍在环中");
     }
-    if is_copying(world) && !change.real {
-        return say!(
-            lang,
-            "any replica can\ntake a write, and\ncopies it to\nthe others",
-            "任一副本\n都能接收写入，\n再复制给\n其余副本"
-        );
-    }
     if config.replicas == 1 && scheme == Scheme::Ring {
         return points_and_moves(world, change, lang);
     }
@@ -185,9 +176,7 @@ fn points_and_moves(world: &World<Ch>, change: &Change, lang: Lang) -> String {
         (Some(news), ..) => say!(lang, "{points};\n{news}", "{points}；\n{news}"),
         (_, ..2, _) => points,
         (_, all, 0) => say!(lang, "{points};\n{all} keys (dots)", "{points}；\n圆点是\n{all} 个键"),
-        (.., moved) => {
-            say!(lang, "{points};\nmoved in all:\n{moved} (circled)", "{points}；\n累计移动了\n圈出的 {moved} 个键")
-        }
+        _ => say!(lang, "{points};\nmoved keys\nare circled", "{points}；\n圈出的键\n移动过"),
     }
 }
 
@@ -226,17 +215,78 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
         return Backdrop { marks: idea::marks(world, &change, lang).into(), views: Vec::new() };
     }
     let counts = census.counts(config, &change);
-    let mut marks = density(&census.parts(config, &change), &change);
-    marks.extend(ticks(config, &change));
+    let down = member_down(world);
+    let subject = if change.real { change.who().map(|(id, _)| id) } else { down };
+    let mut marks = match subject.filter(|_| goes_clockwise(config)) {
+        Some(id) => stretches(config, &change, id),
+        None => [density(&census.parts(config, &change), &change), ticks(config, &change.now, None)].concat(),
+    };
     marks.extend(followed(world));
-    marks.extend(circled(world, DOTS_AT, 7.5));
-    marks.extend(in_the_middle(&summary(world, census, &change, lang)));
+    // The circles would suggest that the crash has moved these keys.
+    if down.is_none() {
+        marks.extend(circled(world, DOTS_AT, 7.5));
+    }
+    let middle = close_up(world, &change, lang);
+    marks.extend(middle.unwrap_or_else(|| in_the_middle(&summary(world, census, &change, lang))));
     let view = |(scheme, count): (Scheme, &Count)| view(config, &change, scheme, count, lang);
     Backdrop { marks: marks.into(), views: Scheme::ALL.into_iter().zip(&*counts).map(view).collect() }
 }
 
 fn leaver(change: &Change) -> Option<NodeId> {
     change.who().filter(|(_, joins)| change.real && !joins).map(|(id, _)| id)
+}
+
+/// Whether each key belongs to the next point.
+fn goes_clockwise(config: &Ch) -> bool {
+    config.scheme_used() == Scheme::Ring && !config.variants.has(Variant::LastNode)
+}
+
+/// The points and the exact stretches of one node, on an otherwise bare ring.
+fn stretches(config: &Ch, change: &Change, id: NodeId) -> Vec<Mark> {
+    let members = if change.now.contains(&id) { &change.now } else { &change.next };
+    let arc = |radius, width, from, to, tint| Mark::Arc { centre: CENTRE, radius, width, from, to, tint };
+    let bare = [0.0, 0.5].map(|from| arc(DENSITY_FROM, 2.0, from, from + 0.5, Tint::NEUTRAL));
+    let own = idea::arcs(config, members).into_iter().filter(|it| it.2 == id);
+    let own = own.map(|(from, to, _)| arc(DENSITY_FROM + DENSITY / 2.0, DENSITY, from, to, tint(id)));
+    bare.into_iter().chain(own).chain(ticks(config, members, Some(id))).collect()
+}
+
+/// The story's key and the next points clockwise, evenly spaced, while it matters where that key goes.
+fn close_up(world: &World<Ch>, change: &Change, lang: Lang) -> Option<Vec<Mark>> {
+    const RADIUS: f64 = 240.0;
+    let (config, leaver) = (world.protocol(), leaver(change));
+    let owner = ring_now(world)?.owner(STORY_KEY)?;
+    let matters = match member_down(world) {
+        _ if change.real => leaver == Some(owner),
+        Some(_) => is_looked_up(world),
+        None => config.replicas > 1 && stored(world).len() < 2 && change.now == first_members(config),
+    };
+    if !matters || !goes_clockwise(config) {
+        return None;
+    }
+    let ring = ring_of(config, &change.now);
+    let next = ring.walk(key_hash(&STORY_KEY.to_string())).take(4);
+    let next: Vec<NodeId> = next.map(|node| change.now[node as usize]).collect();
+    let heir = next.iter().position(|id| Some(*id) != leaver)?;
+    // A request may concern every replica, so its arrow passes them all.
+    let end = if is_looked_up(world) { next.len() } else { heir + 1 };
+    let centre = Point { x: CENTRE.x, y: CENTRE.y + RADIUS };
+    let angle = |place: usize| (place as f64 - 2.0) * 0.018;
+    let at = |above: f64, place| on_circle(centre, RADIUS + above, angle(place));
+    let arc = |width, from, to, tint| Mark::Arc { centre, radius: RADIUS, width, from, to, tint };
+    let mut marks = vec![
+        label(at(46.0, 2), say!(lang, "close-up", "局部放大"), Tint::NEUTRAL),
+        arc(2.0, angle(0), angle(4), Tint::NEUTRAL),
+        Mark::Dot { at: at(0.0, 0), radius: 6.0, tint: tint(owner) },
+        label(at(20.0, 0), STORY_KEY.to_string(), Tint::NEUTRAL),
+        Mark::Way { centre, radius: RADIUS - 19.0, from: angle(0), to: angle(end), tint: Tint::NEUTRAL },
+        label(at(-44.0, 2), say!(lang, "clockwise", "顺时针"), Tint::NEUTRAL),
+    ];
+    for (place, id) in (1..).zip(next) {
+        marks.push(arc(20.0, angle(place) - 0.0016, angle(place) + 0.0016, tint(id)));
+        marks.push(label(at(20.0, place), node_label(id), tint(id)));
+    }
+    Some(marks)
 }
 
 fn density(parts: &[Part], change: &Change) -> Vec<Mark> {
@@ -249,13 +299,8 @@ fn density(parts: &[Part], change: &Change) -> Vec<Mark> {
         let mut arc = |radius, width, tint| {
             marks.push(Mark::Arc { centre: CENTRE, radius, width, from: turns(place), to: turns(place + 1), tint });
         };
-        // While a node leaves, its stretches are the subject.
-        if leaver(change).is_some_and(|id| owner != Some(id)) {
-            arc(DENSITY_FROM, 2.0, Tint::NEUTRAL);
-            continue;
-        }
         arc(DENSITY_FROM + width / 2.0, width, owner.map_or(Tint::NEUTRAL, tint));
-        if change.real && part.moved > 0 && leaver(change).is_none() {
+        if change.real && part.moved > 0 {
             let moved = f64::from(part.moved) / f64::from(part.keys.max(1));
             arc(MOVES_AT, 2.0 + 4.0 * moved, Tint::NEUTRAL);
         }
@@ -290,11 +335,10 @@ pub fn percent(keys: u32) -> String {
     format!("{} %", decimal(f64::from(keys) * 100.0 / f64::from(KEYS), 1))
 }
 
-fn ticks(config: &Ch, change: &Change) -> Vec<Mark> {
+fn ticks(config: &Ch, members: &[NodeId], only: Option<NodeId>) -> Vec<Mark> {
     if !matches!(config.scheme_used(), Scheme::Ring | Scheme::Bounded) {
         return Vec::new();
     }
-    let members = &change.now;
     let ring = ring_of(config, members);
     let mut at = vec![Vec::new(); members.len()];
     for point in ring.points() {
@@ -307,7 +351,7 @@ fn ticks(config: &Ch, change: &Change) -> Vec<Mark> {
         at,
         tint: tint(*id),
     };
-    members.iter().zip(at).filter(|(id, _)| leaver(change).is_none_or(|it| it == **id)).map(tick).collect()
+    members.iter().zip(at).filter(|(id, _)| only.is_none_or(|it| it == **id)).map(tick).collect()
 }
 
 fn followed(world: &World<Ch>) -> Vec<Mark> {

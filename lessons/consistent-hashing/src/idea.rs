@@ -83,7 +83,7 @@ fn point(config: &Ch, id: NodeId) -> f64 {
 }
 
 /// The points of these members, clockwise, each with the angle at which its arc begins: at the point before.
-fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
+pub fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
     let ring = ring_of(config, members);
     let points = ring.points();
     let points = points.map(|point| (turns(point.at), members[point.node as usize]));
@@ -134,6 +134,11 @@ pub fn shares(world: &World<Ch>) -> Vec<(NodeId, u32)> {
 /// A node's point with its name, for a card to point at.
 pub fn point_of(config: &Ch, id: NodeId) -> Subject {
     Subject::Circle(on_circle(CENTRE, 159.0, point(config, id)), 21.0)
+}
+
+/// The same with the whole tick, where no key is in the way.
+pub fn whole_point_of(config: &Ch, id: NodeId) -> Subject {
+    Subject::Circle(on_circle(CENTRE, 140.0, point(config, id)), 37.0)
 }
 
 /// Where the story's key sets out, for a card to point at.

@@ -46,7 +46,7 @@ pub fn zones(config: &Ch) -> Vec<Zone> {
         let mut zones: Vec<_> =
             storage.map(|(id, (wide, tall))| one(id, spot(wide, 180.0, 1), spot(tall, 114.0, 1))).collect();
         zones.extend([
-            one(keeper, spot([0.0, 0.52], 180.0, 1), spot([0.0, 0.62], 112.0, 1)),
+            one(keeper, spot([0.0, 0.57], 180.0, 1), spot([0.0, 0.62], 112.0, 1)),
             line(&clients, spot([0.0, 1.0], 140.0, 1), spot([0.0, 0.0], 114.0, 1)),
             ring(350.0, 336.0, [0.29, 0.01, 0.79, 0.99], [0.34, 0.22, 1.0, 0.755]),
         ]);

@@ -133,6 +133,9 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
     let count = count.min(needed);
     if let Some(words) = short_lie(world.slots()[id.index()].lie, lang) {
         facts.show(Fact::new("votes", "", vec![Piece::Bad(words.to_owned())]));
+        if is_primary && has_two_quorums(world, id) {
+            facts.show(Fact::new("quorum", "", vec![Piece::Bad(say!(lang, "in both quorums", "同时属于两组"))]));
+        }
     } else if pbft.votes {
         facts.show_as(
             label,
@@ -140,6 +143,13 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         );
         details(world, id, lang, facts);
     }
+}
+
+/// Whether two backups each form a quorum with the primary alone.
+fn has_two_quorums(world: &World<Pbft>, primary: NodeId) -> bool {
+    let pbft = world.protocol();
+    pbft.quorum() == 2
+        && pbft.replica_ids().filter(|id| *id != primary && replica(world, *id).is_prepared()).count() == 2
 }
 
 /// A plate has room for these only when a card points at them.
@@ -162,4 +172,5 @@ fn details(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         false => say!(lang, "any {quorum}", "{quorum} 个"),
     };
     facts.show(proof.on_disk()).show(Fact::words("quorum", lang.pick("quorum", "法定人数"), members));
+    facts.show(Fact::new("trust", "", vec![Piece::Bad(say!(lang, "may lie", "可能说谎"))]));
 }

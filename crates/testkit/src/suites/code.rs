@@ -41,8 +41,7 @@ fn assert_rules_use_its_names(entry: &Tested, source: &str) {
     for (id, _, html) in
         Lang::ALL.iter().flat_map(|lang| entry.prose(*lang)).filter(|it| ["rules", "rules.run"].contains(&it.0))
     {
-        let after_script = html.rsplit("</pre>").next().unwrap_or(html);
-        for name in after_script.split("<code>").skip(1).filter_map(|rest| rest.split('<').next()) {
+        for name in html.split("<code>").skip(1).filter_map(|rest| rest.split('<').next()) {
             assert!(known.contains(name), "{id}: the protocol has no `{name}`");
         }
     }

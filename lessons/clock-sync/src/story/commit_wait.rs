@@ -22,11 +22,11 @@ const CARDS: &[Card] = &[
         .act(write_twice)
         .pins(|seen| vec![seen.between(CLIENT, S1), seen.fact(S1, "stamp"), charted(seen, Chart::latest, S1)]),
     Card::new("waited", on_note!(Note::Committed { .. }))
-        .pins(|seen| vec![charted(seen, Chart::earliest, S1), seen.between(S1, CLIENT)]),
+        .pins(|seen| vec![seen.fact(S1, "wait"), charted(seen, Chart::earliest, S1), seen.between(S1, CLIENT)]),
     Card::new("next", |_, step| noted(step, |id, note| id == S2 && matches!(note, Note::Stamped { .. })))
         .pins(|seen| vec![seen.between(CLIENT, S2), seen.fact(S2, "stamp")]),
     Card::new("ordered", |_, step| answers(step).next().is_some())
-        .pins(|seen| vec![seen.fact(CLIENT, "later"), seen.facts(&[S1, S2], "bound")])
+        .pins(|seen| vec![seen.fact(CLIENT, "later"), seen.facts(&[S1, S2], "bound"), seen.facts(&[S2, S1], "wait")])
         .replay(given!["variant" = "no-wait"], Micros::ZERO, stamps),
 ];
 

@@ -5,7 +5,7 @@ use super::{
     is_known_to_all, keys_and_members, latest_write, member_ids, members_or_nobody, middle, moved_question, transfers,
     unsettled,
 };
-use crate::idea::{point_of, way_of_the_story};
+use crate::idea::{point_of, way_of_the_story, whole_point_of};
 use crate::properties::ring_now;
 use crate::protocol::placement::Scheme;
 use crate::protocol::{Key, Message, Note, Op, Request};
@@ -33,12 +33,12 @@ const FIRST: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 const CARDS: &[Card] = &[
     Card::new("circle", |world, _| has_joined(world, 0)).pins(|seen| {
-        let point = member_ids(seen).contains(&NodeId(2)).then(|| point_of(seen.world.protocol(), NodeId(2)));
+        let point = member_ids(seen).contains(&FIRST[1]).then(|| whole_point_of(seen.world.protocol(), FIRST[1]));
         vec![point, all_members(seen), seen.nodes(&JOIN)]
     }),
     Card::new("walk", owner_found).act(|world| client_asks(world, Request::Do(Op::Put(WALKS, 1)))).pins(|seen| {
-        let wish = seen.world.protocol().client_ids().next().map(|id| Subject::fact(id, "wish"));
-        vec![wish, seen.at_end(way_of_the_story()), latest_write(seen)]
+        let client = seen.world.protocol().client_ids().next().map(Subject::node);
+        vec![client, seen.at_end(way_of_the_story()), latest_write(seen)]
     }),
     Card::new("places", everything_answered).act(fill_when_idle).skimmed().pins(keys_and_members),
     Card::new("newcomer", |world, _| has_joined(world, 1))

@@ -4,7 +4,7 @@ use super::{
     Card, HANDED_OVER, STORY_KEY, Script, changed_owners, client_asks, every_key_stored, keys_and_members,
     members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfers,
 };
-use crate::backdrop::story_key;
+use crate::backdrop::part_of_ring;
 use crate::outlook::has;
 use crate::properties::{ring_now, written};
 use crate::protocol::{Message, Note, Op, Reply, Request, node_label};
@@ -28,16 +28,21 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground)
 .fallback_pin(middle);
 
+/// Where the ring has long stretches of the newcomer, and of the owner of the story's key, in turns.
+const OF_NEWCOMER: f64 = 0.048;
+const OF_OWNER: f64 = 0.914;
+
 const CARDS: &[Card] = &[
-    Card::new("ring", on_note!(Note::Commits(_)))
-        .pins(|seen| vec![middle(seen), seen.at_end(story_key()), seen.facts(owner_and_copies(seen.world).0, "part")]),
+    Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
+        vec![seen.at_end(part_of_ring(OF_OWNER)), middle(seen), seen.facts(owner_and_copies(seen.world).0, "part")]
+    }),
     Card::new("write", is_passed_on)
         .act(|world| client_asks(world, Request::Do(Op::Put(STORY_KEY, 1))))
-        .pins(|seen| vec![seen.facts(key_replicas(seen.world), "part"), holders(seen), stores(seen)]),
+        .pins(|seen| vec![middle(seen), seen.facts(&holders(seen), "part"), stores(seen)]),
     Card::new("fill", every_key_stored).act(|world| client_asks(world, Request::Fill)).skimmed().pins(keys_and_members),
     Card::new("join", on_note!(Note::Proposes(_))).act(take_one_in).pins(|seen| {
         let prepare = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Prepare { .. }));
-        vec![seen.node(newcomer(seen)), prepare, middle(seen)]
+        vec![seen.node(newcomer(seen)), prepare, seen.at_end(part_of_ring(OF_NEWCOMER))]
     }),
     Card::new("handover", on_note!(Note::TookOver(..)))
         .pins(|seen| vec![outer_transfers(seen), seen.fact(newcomer(seen), "missing")]),
@@ -49,11 +54,13 @@ const CARDS: &[Card] = &[
         .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
     Card::new("crash", member_crashed).act(crash_the_owner).pins(|seen| {
         let (owner, copies) = owner_and_copies(seen.world);
-        vec![seen.facts(owner, "part"), seen.facts(copies, "part"), middle(seen)]
+        // The number goes to the first of them, and the last replica has more room beside it.
+        let copies = Vec::from_iter(copies.iter().rev().copied());
+        vec![seen.facts(owner, "part"), seen.facts(&copies, "part"), seen.at_end(part_of_ring(OF_OWNER))]
     }),
     Card::new("failover", on_note!(Note::FailsOver(..))).act(read_the_key).pins(|seen| {
         let (_, copies) = owner_and_copies(seen.world);
-        vec![latest_read(seen, true), latest_read(seen, false), seen.facts(&copies[..copies.len().min(1)], "part")]
+        vec![lost_read(seen), middle(seen), seen.facts(&copies[..copies.len().min(1)], "part")]
     }),
 ];
 
@@ -72,8 +79,8 @@ fn owner_and_copies(world: &World<Ch>) -> (&[NodeId], &[NodeId]) {
 }
 
 /// The nodes that have the story's key.
-fn holders(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    seen.nodes(&Vec::from_iter(seen.world.ids().filter(|id| has(seen.world, *id, STORY_KEY))))
+fn holders(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
+    seen.world.ids().filter(|id| has(seen.world, *id, STORY_KEY)).collect()
 }
 
 /// The transfers from the two ends of the upper row. The labels of all five would hide their arrows.
@@ -86,8 +93,8 @@ fn stores(seen: &Seen<'_, Ch>) -> Option<Subject> {
     seen.all_carrying(|it| matches!(it, Message::Store { .. }))
 }
 
-fn latest_read(seen: &Seen<'_, Ch>, is_lost: bool) -> Option<Subject> {
-    seen.message(|it| matches!(it.payload, Message::Read { .. }) && is_down(seen.world, it.to) == is_lost)
+fn lost_read(seen: &Seen<'_, Ch>) -> Option<Subject> {
+    seen.message(|it| matches!(it.payload, Message::Read { .. }) && is_down(seen.world, it.to))
 }
 
 /// A write is passed on to another replica.

@@ -4,7 +4,7 @@ use super::{
     Card, STORY_KEY, Script, all_members, client_asks, everything_answered, fill_when_idle, is_known_to_all,
     member_ids, middle, read_the_key, tells_idea, transfers, unsettled,
 };
-use crate::backdrop::first_ring;
+use crate::backdrop::{first_ring, part_of_ring};
 use crate::idea::shares;
 use crate::properties::{committed, ring_now};
 use crate::protocol::{Note, Request};
@@ -36,18 +36,19 @@ pub const SCRIPT: Script = Script::new(
 const LEAVE: [NodeId; 2] = [NodeId(3), NodeId(1)];
 
 const CARDS: &[Card] = &[
-    Card::new("points", |world, _| has_left(world, 0)).pins(|seen| vec![middle(seen), all_members(seen)]),
+    Card::new("points", |world, _| has_left(world, 0))
+        .pins(|seen| vec![seen.at_end(part_of_ring(0.38)), all_members(seen)]),
     Card::new("luck", everything_answered)
         .act(fill_when_idle)
         .skimmed()
-        .pins(|seen| vec![middle(seen), seen.facts(&[vec![LEAVE[0]], stayers(seen)].concat(), "keys")]),
+        .pins(|seen| vec![seen.facts(&member_ids(seen), "keys"), seen.node(LEAVE[0])]),
     Card::new("leaving", on_note!(Note::Proposes(_)))
         .act(|world| take_out(world, LEAVE[0]))
         .pins(|seen| vec![seen.node(LEAVE[0]), middle(seen)]),
     Card::new("shared-out", all_have_their_keys)
         .pins(|seen| vec![transfers(seen), seen.facts(&stayers(seen), "gained")]),
     Card::new("even-again", |world, _| has_left(world, 1))
-        .pins(|seen| vec![seen.node(LEAVE[0]), middle(seen), all_members(seen)]),
+        .pins(|seen| vec![seen.node(LEAVE[0]), seen.facts(&stayers(seen), "gained"), all_members(seen)]),
     Card::new("three-left", |world, _| has_left(world, 2))
         .act(|world| take_out(world, LEAVE[1]))
         .pins(|seen| vec![seen.node(LEAVE[1]), all_members(seen)])

@@ -4,7 +4,7 @@ use super::{Card, Script, cache, is_storm, pages};
 use crate::DesignLesson as This;
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::properties::confirms;
-use crate::protocol::{BALANCER, Message, Note, PRIMARY, PROVIDER, Request, Shop, USERS};
+use crate::protocol::{BALANCER, Message, Note, PRIMARY, PROVIDER, Request, Shop, USERS, is_order};
 use crate::setup::{BOUNDED, RETRYING};
 use crate::view::{SENT, SERVED};
 use engine::i18n::{Lang, Text, say};
@@ -42,12 +42,13 @@ const CARDS: &[Card] = &[
         .skimmed()
         .pins(|seen| {
             let request = seen.message(|it| it.arrived && it.from == USERS);
-            vec![request.and_then(|it| seen.at_end(it)), cached(seen), seen.fact(PRIMARY, "limit")]
+            let to_cache = seen.links(&books::servers(seen.world), &[cache_or_primary(seen)]);
+            vec![request.and_then(|it| seen.at_end(it)), to_cache, seen.fact(PRIMARY, "load")]
         }),
     Card::new("no-cache", |world, _| books::waiting(world) >= BACKLOG)
         .act(crash_cache)
         .skimmed()
-        .pins(|seen| vec![seen.node(cache_or_primary(seen)), seen.fact(PRIMARY, "limit"), queues(seen)]),
+        .pins(|seen| vec![page_read(seen).or(seen.node(PRIMARY)), seen.fact(PRIMARY, "load"), queues(seen)]),
     Card::new("retries", |world, _| pages(world) >= Some(30))
         .act(restart_cache)
         .skimmed()
@@ -68,6 +69,12 @@ fn cached(seen: &Seen<'_, Shop>) -> Option<Subject> {
 
 fn queues(seen: &Seen<'_, Shop>) -> Option<Subject> {
     seen.facts(&books::servers(seen.world), "queue")
+}
+
+fn page_read(seen: &Seen<'_, Shop>) -> Option<Subject> {
+    let server = *books::servers(seen.world).first()?;
+    let is_read = |message: &Message| matches!(message, Message::Query(call) if !is_order(call.request));
+    seen.at_end(seen.message(|it| it.arrived && it.from == server && is_read(it.payload))?)
 }
 
 fn retry(seen: &Seen<'_, Shop>) -> Option<Subject> {

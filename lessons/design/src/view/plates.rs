@@ -3,7 +3,8 @@
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
 use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::protocol::{
-    GAP, LARGE_WORK, Node, PRIMARY, Part, RUSH_TIMES, SMALL_WORK, Server, Timer, USERS, WORKERS, Wait, is_order,
+    GAP, LARGE_WORK, Node, ORDER_EVERY, PAGES, PRIMARY, Part, RUSH_TIMES, SMALL_WORK, Server, Timer, USERS, WORKERS,
+    Wait, is_order,
 };
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
@@ -98,11 +99,37 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     });
 }
 
-fn new_requests(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
+/// New requests a second, while the shop is open.
+fn rate(world: &ShopWorld) -> Option<u64> {
     let disk = books::disk(world, USERS);
-    if books::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open) {
-        let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
-        let rate = u64::from(times) * 1_000_000 / GAP.0;
+    let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
+    let is_open = books::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open);
+    is_open.then(|| u64::from(times) * 1_000_000 / GAP.0)
+}
+
+/// What new requests ask of the only database, as a share of its limit: orders, and pages that the only cache lacks.
+fn load(world: &ShopWorld, limit: u64, lang: Lang) -> Option<Fact> {
+    let design = &world.protocol().design;
+    if design.databases() != 1 || design.caches != 1 {
+        return None;
+    }
+    let cached = match world.node(design.cache(0)) {
+        Some(Node::Cache(cache)) => cache.pages() as u64,
+        _ => 0,
+    };
+    let all = rate(world)?;
+    // With longer queues much of the load is retries, which this figure leaves out.
+    if books::waiting(world) as u64 > all * 3 / 2 {
+        return None;
+    }
+    let hits = (all - all / u64::from(ORDER_EVERY)) * cached / u64::from(PAGES);
+    let percent = (all - hits) * 100 / limit;
+    let piece = if percent > 100 { Piece::Bad } else { Piece::Good };
+    Some(Fact::new("load", lang.pick("load", "负载"), vec![piece(format!("{percent} %"))]))
+}
+
+fn new_requests(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
+    if let Some(rate) = rate(world) {
         facts.show(Fact::words("rate", lang.pick("new requests", "新请求"), say!(lang, "{rate}/s", "{rate} 个/秒")));
     }
 }
@@ -176,6 +203,9 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let work = if world.protocol().design.is_database_large { LARGE_WORK } else { SMALL_WORK };
         let limit = 1_000_000 / work.0;
         facts.show(Fact::words("limit", lang.pick("limit", "上限"), say!(lang, "{limit}/s", "{limit}/秒")));
+        if let Some(load) = load(world, limit, lang) {
+            facts.show(load);
+        }
     }
     facts.inspect(|| {
         let waiting = running.map_or(0, |it| it.work.len());

@@ -1,5 +1,6 @@
 //! Two proposers outbid each other, until a random wait lets one through.
 
+use super::one_value::report;
 use super::{Card, Script, Step, all_accepts, choices, chosen, chosen_values, proposed, proposer, quorum};
 use crate::PaxosLesson as This;
 use crate::protocol::{Ballot, Message, Note, Paxos, Phase, Proposer, Request};
@@ -54,7 +55,7 @@ const CARDS: &[Card] = &[
     Card::new("through", |world, _| chosen(world).is_some())
         .pins(|seen| vec![seen.message(|it| it.arrived && matches!(it.payload, Message::Accept { .. })), quorum(seen)]),
     Card::new("agree", |_, records| proposed(records) == Some(true))
-        .pins(|seen| vec![quorum(seen), step_of(seen, proposer(seen))])
+        .pins(|seen| vec![report(seen).or(quorum(seen)), step_of(seen, proposer(seen))])
         .replay(given!["backoff_ms" = 0], Micros::from_ms(200), chosen_values),
 ];
 

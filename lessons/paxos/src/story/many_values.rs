@@ -54,7 +54,7 @@ const CARDS: &[Card] = &[
     Card::new("successor", on_note!(Note::BecameLeader { .. })).pins(|seen| {
         let leader = new_leader(seen);
         // Unlike a promise, the quorum's label says which instances the reports are about.
-        vec![quorum(seen).or(promise(seen)), leader.map(Subject::node), fact(leader, "log")]
+        vec![quorum(seen).or(promise(seen)), fact(leader, "log")]
     }),
     Card::new("return", restarted).act(restart_somebody::<This>).pins(return_pins).replay(
         given!["variant" = "promise-forgotten"],
@@ -67,7 +67,9 @@ fn silence_pins(seen: &Seen<'_, Paxos>) -> Pins {
     let (world, paxos) = (seen.world, seen.world.protocol());
     let due = |id| Some((arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
     let soonest = paxos.proposers().filter_map(due).min().map(|(_, id)| id);
-    vec![seen.at_end(Subject::Nodes(paxos.machine_ids().collect())), soonest.and_then(|id| seen.fact(id, "lead"))]
+    // On a phone, a plate has room for only one fact.
+    let other = paxos.machine_ids().find(|id| Some(*id) != soonest).or(soonest);
+    vec![other.and_then(|id| seen.fact(id, "log")), soonest.and_then(|id| seen.fact(id, "lead"))]
 }
 
 fn return_pins(seen: &Seen<'_, Paxos>) -> Pins {

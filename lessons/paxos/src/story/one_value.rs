@@ -32,20 +32,26 @@ const CARDS: &[Card] = &[
     }),
     Card::new("prepare", prepares)
         .act(first_proposal)
-        .pins(|seen| vec![fact(preparer(seen), "wish"), fact(preparer(seen), "step"), all_prepares(seen)]),
+        .pins(|seen| vec![fact(preparer(seen), "wish"), fact(preparer(seen), "step"), last_first(all_prepares(seen))]),
     Card::new("promise", on_note!(Note::Promised { .. })).pins(|seen| {
         let promiser = seen.noted(|note| matches!(note, Note::Promised { .. }));
         vec![promiser.map(Subject::node), fact(promiser, "promised"), seen.message(|it| Some(it.from) == promiser)]
     }),
     Card::new("accept", on_note!(Note::Proposed { .. }))
         // At the card, a promise would lie across the request.
-        .pins(|seen| vec![quorum(seen).or(promise(seen)), fact(proposer(seen), "step"), all_accepts(seen)]),
+        .pins(|seen| vec![quorum(seen).or(promise(seen)), fact(proposer(seen), "step"), last_first(all_accepts(seen))]),
     Card::new("chosen", |world, _| chosen(world).is_some()).pins(|seen| {
         let voter = seen.noted(|note| matches!(note, Note::Accepted { .. }));
         let learners = seen.world.protocol().learners().collect();
         vec![fact(voter, "vote"), quorum(seen), seen.at_end(Subject::Facts(learners, "learned"))]
     }),
-    Card::new("learn", on_note!(Note::Learned { .. })).pins(|seen| vec![counted_votes(seen), learned(seen, "learned")]),
+    Card::new("learn", on_note!(Note::Learned { .. })).pins(|seen| {
+        let acceptors = seen.world.protocol().acceptors();
+        let voters: Vec<NodeId> = acceptors.filter(|id| counted_vote(seen, *id).is_some()).collect();
+        // The last one stands nearest to the learner.
+        let example = voters.last().and_then(|id| counted_vote(seen, *id));
+        vec![example, seen.facts(&voters, "vote").filter(|_| !voters.is_empty()), learned(seen, "learned")]
+    }),
     Card::new("rival", rival_prepares)
         .act(rival_proposal)
         .pins(|seen| vec![quorum(seen), fact(preparer(seen), "wish"), prepare(seen)]),
@@ -55,12 +61,22 @@ const CARDS: &[Card] = &[
         .replay(given!["variant" = "votes-ignored"], Micros::from_ms(60), chosen_values),
 ];
 
-fn counted_votes(seen: &Seen<'_, Paxos>) -> Option<Subject> {
-    let receiver = learner(seen)?;
-    seen.messages(|it| it.to == receiver && it.arrived && matches!(it.payload, Message::Accepted { .. }))
+/// Puts the label on the arrow to the last acceptor, away from the other proposer.
+fn last_first(mut subject: Option<Subject>) -> Option<Subject> {
+    if let Some(Subject::Messages(sent)) = &mut subject {
+        sent.reverse();
+    }
+    subject
 }
 
-fn report(seen: &Seen<'_, Paxos>) -> Option<Subject> {
+fn counted_vote(seen: &Seen<'_, Paxos>, voter: NodeId) -> Option<Subject> {
+    let receiver = learner(seen)?;
+    seen.message(|it| {
+        (it.from, it.to) == (voter, receiver) && it.arrived && matches!(it.payload, Message::Accepted { .. })
+    })
+}
+
+pub(super) fn report(seen: &Seen<'_, Paxos>) -> Option<Subject> {
     seen.message(|it| it.arrived && matches!(it.payload, Message::Promise { votes, .. } if !votes.is_empty()))
 }
 

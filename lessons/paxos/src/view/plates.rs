@@ -5,7 +5,7 @@ use crate::protocol::{Ballot, Client, Command, Decree, Disk, Machine, Mode, Paxo
 use crate::story::chosen;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
-use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, SceneSet, Spot, Tint, Zone};
+use kit::scene::{Cell, Fact, Form, NodeKind, Pictogram, Piece, SceneSet, Spot, Tint, Zone};
 use kit::{arc, joined, register};
 
 /// Machines that play every role form a ring. Otherwise the acceptors stand below, and face all the others.
@@ -194,7 +194,8 @@ fn log(paxos: &Paxos, disk: &Disk, lang: Lang) -> Fact {
     let (cells, before) = strip(paxos, disk);
     let label = match cells.last() {
         None => {
-            return Fact::words("log", lang.pick("commands", "命令"), lang.pick("0", "0 条")).on_disk();
+            let slots = ["1", "2", "3"].map(|it| Cell { label: it.to_owned(), tint: Tint::NEUTRAL, solid: false });
+            return Fact::new("log", lang.pick("slots", "空位"), vec![Piece::Cells(slots.into(), 0)]);
         }
         Some(_) if cells.iter().all(|cell| cell.solid) => lang.pick("chosen", "已选定"),
         Some(_) if cells.len() == 1 => lang.pick("vote", "已接受"),
@@ -205,11 +206,11 @@ fn log(paxos: &Paxos, disk: &Disk, lang: Lang) -> Fact {
 
 /// What a machine does about the lead: it waits, asks for it, or has it.
 fn leading(slot: &Slot<Paxos>, machine: &Machine, lang: Lang) -> Option<Fact> {
-    let all = lang.pick("all instances", "所有实例");
+    let all = say!(lang, "{}: all instances", "{}：所有实例", machine.proposer.ballot);
     let (label, words) = match machine.proposer.phase {
-        Phase::One => (lang.pick("for", "询问"), all),
-        Phase::Two if machine.proposer.open.is_empty() => (lang.pick("for", "掌管"), all),
-        Phase::Two => (lang.pick("skips", "跳过"), lang.pick("phase 1", "第一阶段")),
+        Phase::One => ("", all),
+        Phase::Two if machine.proposer.open.is_empty() => ("", all),
+        Phase::Two => (lang.pick("skips", "跳过"), say!(lang, "phase 1", "第一阶段")),
         Phase::Idle | Phase::Backoff => {
             let timer = arc(slot, &Timer::Election).or_else(|| arc(slot, &Timer::Backoff))?;
             let label = lang.pick("waits", "等待");

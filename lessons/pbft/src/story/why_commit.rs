@@ -2,7 +2,7 @@
 
 use super::{Card, REQUESTS, Script, has_changed_view, honest_ones, next_proposal, send};
 use crate::PbftLesson as This;
-use crate::protocol::{Note, Pbft, Value};
+use crate::protocol::{Message, Note, Pbft, Value};
 use crate::replicas::{R1, R2, R3, R4, Step, executed, executions, replica};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
@@ -15,15 +15,19 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("rounds", everybody_runs).pins(|seen| vec![seen.facts(&[R2, R3, R4], "votes"), seen.node(R1)]),
-    Card::new("cuts", |world, _| cut(world).is_none())
-        .act(cut)
-        .pins(|seen| vec![seen.at_end(Subject::Link(R3, R2)), seen.at_end(Subject::Link(R1, R4))]),
+    Card::new("cuts", |world, _| cut(world).is_none()).act(cut).pins(|seen| {
+        vec![seen.at_end(Subject::Link(R3, R2)), seen.at_end(Subject::Link(R1, R4)), seen.links(&[R2], &[R1, R4])]
+    }),
     Card::new("alone", |world, _| replica(world, R3).is_prepared() && replica(world, R2).accepted.is_some())
         .act(send)
         .pins(|seen| vec![seen.fact(R3, "request"), seen.fact(R2, "votes"), seen.fact(R3, "votes")]),
-    Card::new("dropped", |world, _| has_changed_view(world) || executed(world, R3).is_some())
-        .act(heal_primary)
-        .pins(|seen| vec![seen.facts(&[R1, R2, R4], "proof"), seen.fact(R2, "request")]),
+    Card::new("dropped", |world, _| has_changed_view(world) || executed(world, R3).is_some()).act(heal_primary).pins(
+        |seen| {
+            let asks =
+                seen.messages(|it| it.to == R2 && it.arrived && matches!(it.payload, Message::ViewChange { .. }));
+            vec![asks, seen.fact(R2, "proof"), seen.fact(R2, "request")]
+        },
+    ),
     Card::new("same", |world, _| [R1, R2, R3, R4].into_iter().all(|id| executed(world, id).is_some()))
         .pins(|seen| vec![seen.facts(&[R1, R2, R4], "request"), seen.fact(R3, "request")])
         .replay(given!["variant" = "no-commit"], Micros::ZERO, executions),

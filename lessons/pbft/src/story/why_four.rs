@@ -15,7 +15,7 @@ pub const SCRIPT: Script =
         .fallback_pin(honest_ones);
 
 const CARDS: &[Card] = &[
-    Card::new("three", everybody_runs).pins(|seen| vec![seen.node(R1), seen.facts(&[R2, R3], "quorum")]),
+    Card::new("three", everybody_runs).pins(|seen| vec![seen.fact(R1, "trust"), seen.facts(&[R2, R3], "quorum")]),
     Card::new("faces", on_note!(Note::ProposedBoth))
         .act(|world| corrupt(world, VOTES_FOR_BOTH).or_else(|| send(world)))
         .pins(|seen| vec![proposal(seen, R2), proposal(seen, R3)]),
@@ -24,7 +24,11 @@ const CARDS: &[Card] = &[
     Card::new("split", |world, _| executed(world, R2).and(executed(world, R3)).is_some())
         .pins(|seen| {
             let commits = seen.messages(|it| it.from == R1 && matches!(it.payload, Message::Commit { .. }));
-            vec![commits.or(seen.fact(R1, "votes")), seen.facts(&[R2, R3], "request"), seen.facts(&[R2, R3], "quorum")]
+            vec![
+                commits.or(seen.fact(R1, "votes")),
+                seen.facts(&[R2, R3], "request"),
+                seen.facts(&[R1, R2, R3], "quorum"),
+            ]
         })
         .replay(given!["nodes" = 4], Micros::from_s(4), executions),
     Card::new("silence", |world, _| corrupt(world, SILENT).is_none())

@@ -27,8 +27,12 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("boot", everybody_runs).pins(|seen| {
-        let up = running(seen);
-        vec![Some(Subject::Nodes(up.clone())), seen.facts(&up, "timer"), fact_of(seen, soonest(seen.world), "first")]
+        // Each number is on a server of its own.
+        let first = soonest(seen.world);
+        let (numbered, mut up): (Vec<_>, Vec<_>) =
+            running(seen).into_iter().partition(|id| *id == S1 || Some(*id) == first);
+        up.extend(numbered);
+        vec![Some(Subject::fact(S1, "log")), seen.nodes(&up), fact_of(seen, first, "timer")]
     }),
     Card::new("timeout", somebody_stands).pins(|seen| {
         let candidate = candidate(seen);
@@ -58,9 +62,11 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("commit", all_know).pins(|seen| {
+        let leader = seen.world.player(0);
+        let followers = running(seen).into_iter().filter(|id| Some(*id) != leader).collect();
         vec![
-            one(seen, seen.world.player(0), 2, &is_stored),
-            seen.noted(|note| matches!(note, Note::Committed { .. })).map(|_| Subject::Facts(running(seen), "log")),
+            seen.message(is_stored).map(|_| Subject::Facts(followers, "log")),
+            seen.noted(|note| matches!(note, Note::Committed { .. })).and(leader).map(|id| Subject::fact(id, "copies")),
             answer(seen),
         ]
     }),
@@ -76,8 +82,12 @@ const CARDS: &[Card] = &[
     Card::new("rivals", rivals).act(leader_alone).pins(rivals_pins),
     Card::new("heal", |world, _| leaders(world).len() == 1).act(heal).pins(|seen| {
         let old = old_leader(seen);
-        let both: Vec<_> = old.into_iter().chain(seen.world.player(0)).collect();
-        vec![seen.facts(&both, "term"), fact_of(seen, old.filter(|id| has_just_led(seen.world, *id)), "deposed")]
+        let others: Vec<_> = running(seen).into_iter().filter(|id| Some(*id) != old).collect();
+        vec![
+            old.and_then(|id| seen.links(&[id], &others)),
+            fact_of(seen, seen.world.player(0), "term"),
+            fact_of(seen, old.filter(|id| has_just_led(seen.world, *id)), "deposed"),
+        ]
     }),
 ];
 

@@ -50,7 +50,7 @@ const CARDS: &[Card] = &[
         }),
     Card::new("eight-two", |world, _| has_acked(world, S2, 2))
         .act(|world| ensure_split(world, &[&[S1, S2], &[S3, S4, S5]]).or_else(|| request(world, (C1, 1), S1, put(2))))
-        .pins(|seen| vec![border(seen, S2, S3), cells(seen, &[S1, S2], &[2]), seen.fact(C1, "wish")]),
+        .pins(|seen| vec![border(seen, S2, S5), cells(seen, &[S1, S2], &[2]), seen.fact(S1, "commit")]),
     Card::new("eight-rival", |world, _| store(world, &[S5], 2, 3) && asked(world, C3) > 0)
         .act(|world| crash(world, S1).or_else(|| stand(world, S5, 3)).or_else(|| write_alone(world)))
         .pins(|seen| vec![down(seen, S1), elected(seen, S5), cells(seen, &[S5], &[2])]),
@@ -75,7 +75,7 @@ const CARDS: &[Card] = &[
         })
         .pins(|seen| vec![down(seen, S1), cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, 5, true)]),
     Card::new("eight-lost", |world, _| store(world, &[S2, S3, S4], 2, 3))
-        .pins(|seen| vec![cells(seen, &[S5], &[2]), cells(seen, &[S2, S3], &[2]), seen.fact(C1, "wish")]),
+        .pins(|seen| vec![cells(seen, &[S4, S3, S2], &[2]), cells(seen, &[S1], &[2]), seen.fact(C1, "wish")]),
     Card::new("eight-rule", |world, _| is_served(world, C2, 2))
         .act(|world| request(world, (C2, 2), S5, READ))
         .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])

@@ -1,7 +1,7 @@
 //! A spare catches up from a snapshot, and replaces a server that failed (thesis chapters 4 and 5).
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, asked, cells, down, elected, ensure_running, fix_delays,
+    C1, S1, S2, S3, S4, S5, X, all_servers, ask_put, asked, cells, down, elected, ensure_running, fix_delays,
     has_acked, heartbeat, is_cast, is_served, log, put, request, requests, restart, stand, time_out,
 };
 use super::{Card, Script};
@@ -57,13 +57,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cells(seen, &[S1], &[5]), cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]),
     Card::new("members-leave", |world, _| is_served(world, C1, 6))
         .act(|world| request(world, (C1, 6), S1, change(S2, false)))
-        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.at_end(Subject::Set(0))]),
+        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.at_end(Subject::Set(0)), seen.node(S3)]),
     Card::new("members-kept", |world, _| is_served(world, C1, 8))
         .act(|world| request(world, (C1, 7), S1, put(5)).or_else(|| request(world, (C1, 8), S1, put(6))))
         .pins(|seen| vec![cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),
     Card::new("members-survive", |world, _| is_served(world, C1, 9))
         .act(|world| crash(world, S3).or_else(|| request(world, (C1, 9), S1, put(7))))
-        .pins(|seen| vec![down(seen, S3), cells(seen, &[S5, S1, S4], &[10]), answer(seen)])
+        .pins(|seen| vec![down(seen, S3), seen.fact(S1, "members"), cells(seen, &[S5, S1, S4], &[10])])
         .replay(given!["variant" = "members-forgotten"], Micros::from_ms(200), spare_and_write),
 ];
 

@@ -1,9 +1,9 @@
 //! With pre-vote, a server that was cut off returns without deposing the leader (thesis section 9.6).
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, border, down, elected, ensure_healed,
-    ensure_split, first_note, fix_delays, follows, has_cuts, has_role, heal, is_cast, is_cut, is_served, led_by, put,
-    request, requests, server, split, stand, time_out, time_out_if_armed,
+    C1, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, border, down, elected, ensure_healed, ensure_split,
+    first_note, fix_delays, follows, has_cuts, has_role, heal, is_cast, is_cut, is_served, led_by, put, request,
+    requests, server, split, stand, time_out, time_out_if_armed,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -30,7 +30,8 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("pre-start", everybody_runs).pins(|seen| vec![seen.fact(S5, "timer"), seen.nodes(&SERVERS)]),
+    Card::new("pre-start", everybody_runs)
+        .pins(|seen| vec![seen.node(S5), seen.facts(&[S1, S2, S3, S4, S5], "pre-vote")]),
     Card::new("pre-asks", stands_alone).act(|world| stand(world, S1, 1)).pins(|seen| {
         vec![
             seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
@@ -66,7 +67,7 @@ const CARDS: &[Card] = &[
             vec![
                 down(seen, S1),
                 seen.world.player(0).and_then(|id| pre_vote(seen, id)),
-                seen.world.player(0).and_then(|id| elected(seen, id)),
+                seen.world.player(0).and_then(|id| seen.fact(id, "votes")),
             ]
         },
     ),

@@ -30,14 +30,12 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("reads-start", everybody_runs)
-        .pins(|seen| vec![seen.nodes(&[C1, C2]), cells(seen, &[S1], &[1, 2, 3, 4])]),
+        .pins(|seen| vec![seen.facts(&[C2, C1], "wish"), cells(seen, &[S1], &[1, 2, 3, 4])]),
     Card::new("reads-written", |world, _| is_settled(world, 2))
         .act(|world| stand(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
         .pins(|seen| vec![elected(seen, S1), cells(seen, &[S1], &[1]), cells(seen, &SERVERS, &[2])]),
     Card::new("reads-checked", |world, _| is_served(world, C1, 2)).act(|world| request(world, (C1, 2), S1, READ)).pins(
-        |seen| {
-            vec![question(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.facts(&[S2, S5], "leader"), answer(seen)]
-        },
+        |seen| vec![question(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.fact(S1, "replies"), answer(seen)],
     ),
     Card::new("reads-replaced", |world, _| is_served(world, C2, 1))
         .act(|world| {
@@ -48,12 +46,14 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![border(seen, S1, S2), cells(seen, &[S2, S3, S4, S5], &[4]), cells(seen, &[S1], &[2])]),
     Card::new("reads-silent", |world, _| rounds_waited(world) > Some(0))
         .act(|world| request(world, (C1, 3), S1, READ))
-        .pins(|seen| vec![seen.fact(C1, "wish"), border(seen, S1, S2), cells(seen, &[S1], &[2])]),
+        .pins(|seen| {
+            vec![seen.fact(S1, "read"), border(seen, S1, S5), seen.at_end(Subject::Cells(vec![(S1, 2), (S2, 4)]))]
+        }),
     Card::new("reads-deposed", |world, _| store(world, &[S1], 4, 2))
         .act(ensure_healed)
         .pins(|seen| vec![seen.facts(&[S1, S2], "term"), cells(seen, &[S1], &[3, 4]), seen.fact(C1, "wish")]),
     Card::new("reads-fresh", |world, _| is_served(world, C1, 3))
-        .pins(|seen| vec![question(seen).map(|_| Subject::node(C1)), answer(seen)])
+        .pins(|seen| vec![question(seen).map(|_| Subject::Cells(vec![(S2, 4)])), seen.fact(C1, "wish")])
         .replay(given!["variant" = "reads-unconfirmed"], Micros::from_ms(10), read_result),
 ];
 

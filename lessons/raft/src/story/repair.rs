@@ -44,24 +44,24 @@ const CARDS: &[Card] = &[
                 .or_else(|| request(world, (C1, 2), S1, put(2)))
                 .or_else(|| request(world, (C2, 1), S1, put(3)))
         })
-        .pins(|seen| vec![border(seen, S2, S3), cells(seen, &[S2, S1], &[2, 3]), seen.facts(&[C1, C2], "wish")]),
+        .pins(|seen| vec![border(seen, S2, S5), cells(seen, &[S2, S1], &[2, 3]), seen.fact(S1, "commit")]),
     Card::new("repair-majority", |world, _| is_served(world, C3, 1))
         .act(|world| stand(world, S3, 2).or_else(|| request(world, (C3, 1), S3, put(9))))
         .pins(|seen| vec![elected(seen, S3), cells(seen, &[S3, S4, S5], &[2]), cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-healed", |world, _| term_of(world, S1) == 2 && is_quiet(world))
         .act(|world| crash(world, S3).or_else(|| ensure_healed(world)))
-        .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), cells(seen, &[S1, S2], &[3])]),
+        .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), cells(seen, &[S4, S5], &[2])]),
     Card::new("repair-refused", |world, _| term_of(world, S1) == 3 && is_quiet(world))
         .act(|world| stand(world, S1, 3))
         .pins(|seen| vec![cells(seen, &[S1], &[3]), cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
         .replay(given!["variant" = "no-up-to-date-check"], Micros::from_ms(30), fate_of_write),
     Card::new("repair-winner", |world, _| leads(world, S4))
         .act(|world| stand(world, S4, 4))
-        .pins(|seen| vec![elected(seen, S4), cells(seen, &[S5, S1, S2, S3], &[3])]),
+        .pins(|seen| vec![elected(seen, S4).map(|_| Subject::Cells(vec![(S4, 2)])), cells(seen, &[S5], &[3])]),
     Card::new("repair-back", |world, _| server(world, S4).is_some_and(|it| it.next_index.starts_with(&[2, 2])))
         .pins(|seen| vec![cells(seen, &[S4], &[2]), refusals(seen, &[S1]), cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-done", |world, _| store(world, &SERVERS, 2, 2))
-        .pins(|seen| vec![cells(seen, &[S4], &[2]), cells(seen, &[S1, S2], &[3]), seen.facts(&[C1, C2], "wish")]),
+        .pins(|seen| vec![cells(seen, &[S1, S2], &[2]), cells(seen, &[S2, S1], &[3]), seen.facts(&[C1, C2], "wish")]),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {

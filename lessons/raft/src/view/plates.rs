@@ -127,15 +127,41 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
         facts.extend(raft.membership.then(|| roster(raft, slot, lang)));
         node.crowned(true);
     }
-    // It comes last, so that only a card shows it. A story may let another timer run out first.
-    if world.protocol().server_ids().all(|id| term_of(world, id) == 0) && soonest(world) == Some(id) {
-        facts.push(Fact::words("first", "", lang.pick("runs out first", "最先到期")));
+    // These come last, so that only a card shows them.
+    if let Some(leader) = server.filter(|it| it.role == Role::Leader) {
+        facts.extend(leading(world.protocol(), (id, slot), leader, lang));
+    } else if server.is_some() && world.protocol().pre_vote && term == 0 {
+        facts.push(Fact::words("pre-vote", lang.pick("pre-vote", "预投票"), lang.pick("on", "开启")));
     }
     for fact in facts {
         node.show(fact);
     }
     node.role(roles.join(lang.pick(", ", "，")));
     node.inspect(|| server_rows(world, &slot.disk, server, lang));
+}
+
+/// What a leader keeps track of: copies of its last entry, replies to its last round, and reads.
+fn leading(raft: &Raft, (id, slot): (NodeId, &Slot<Raft>), leader: &Server, lang: Lang) -> Vec<Fact> {
+    let (log, rounds) = (&slot.disk.log, &leader.rounds);
+    let members = raft.members(log);
+    let own = usize::from(members.contains(&id));
+    let others_at = |marks: &[u64], least: u64| {
+        members.iter().filter(|other| **other != id && marks.get(other.index()) >= Some(&least)).count()
+    };
+    let share = |some: usize, all: usize| say!(lang, "{some} of {all}", "{some}/{all} 台");
+    let mut facts = Vec::new();
+    if log.last_index() > 0 {
+        let copies = share(own + others_at(&leader.match_index, log.last_index()), members.len());
+        facts.push(Fact::words("copies", lang.pick("copies", "副本"), copies));
+    }
+    if rounds.last > 0 {
+        let replies = share(others_at(&rounds.answered, rounds.last), members.len() - own);
+        facts.push(Fact::words("replies", lang.pick("replies", "答复"), replies));
+    }
+    if !rounds.waiting.is_empty() {
+        facts.push(Fact::words("read", "", lang.pick("a read waits", "读请求在等待")));
+    }
+    facts
 }
 
 /// The members that a leader counts.

@@ -3,7 +3,7 @@
 use super::{Card, Script, all_clients, is_answer, somebody_asks};
 use crate::RetryLesson as This;
 use crate::outlook::runs;
-use crate::protocol::{Answer, Client, Message, Node, Note, Reply, Request, Retry, SERVICE, Stage};
+use crate::protocol::{Answer, Client, Message, Node, Note, Op, Reply, Request, Retry, SERVICE, Stage};
 use crate::setup::PARAMS;
 use crate::view::{burst::room, measured};
 use engine::i18n::{Lang, Text, say};
@@ -41,13 +41,15 @@ const CARDS: &[Card] = &[
     Card::new("burst", all_ask)
         .act(fix_latency)
         .pins(|seen| vec![seen.at_end(all_clients(seen)), seen.fact(SERVICE, "room")]),
-    Card::new("no-room", all_arrived).pins(|seen| vec![seen.fact(SERVICE, "room"), seen.fact(SERVICE, "refused")]),
-    Card::new("own-wait", all_refusals_heard).pins(short_and_long_wait),
+    Card::new("no-room", all_arrived).pins(|seen| vec![seen.fact(SERVICE, "room"), seen.carrying(is_refusal)]),
+    Card::new("own-wait", all_refusals_heard).pins(|seen| short_and_long_wait(seen, |op| op.stage == Stage::Waiting)),
     Card::new("spread-out", half_charged).pins(|seen| {
-        vec![seen.carrying(|it| matches!(it, Message::Call(call) if call.attempt > 1)), seen.fact(SERVICE, "charges")]
+        let mut pins = short_and_long_wait(seen, |op| op.stage == Stage::Calling && op.attempts == 2);
+        pins.push(seen.fact(SERVICE, "charges"));
+        pins
     }),
     Card::new("all-paid", all_done)
-        .pins(|seen| vec![seen.fact(SERVICE, "charges"), seen.fact(SERVICE, "refused")])
+        .pins(|seen| vec![seen.at_end(all_clients(seen)), seen.fact(SERVICE, "charges")])
         .replay(given!["jitter" = "none"], Micros::from_s(2), totals),
 ];
 
@@ -56,11 +58,11 @@ pub fn is_named(params: &Params) -> bool {
     params.place(&PARAMS, "story", &[false, true])
 }
 
-fn short_and_long_wait(seen: &Seen<'_, Retry>) -> Pins {
+fn short_and_long_wait(seen: &Seen<'_, Retry>, is: fn(&Op) -> bool) -> Pins {
     let client = |id| seen.fact(id, "errand");
     let waits = || {
         clients(seen.world).filter_map(|(id, client)| {
-            let op = client.ops.iter().find(|op| op.stage == Stage::Waiting)?;
+            let op = client.ops.iter().find(|op| is(op))?;
             Some((op.wait, id))
         })
     };

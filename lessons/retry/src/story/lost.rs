@@ -53,7 +53,7 @@ const CARDS: &[Card] = &[
         let settled = seen.noted(|note| matches!(note, Note::Settled { .. }));
         vec![
             settled.map(|_| Subject::fact(SERVICE, "keys")).or(seen.fact(SERVICE, "keys")),
-            seen.message(|it| it.from == FIRST_CLIENT && matches!(it.payload, Message::Call(_))),
+            seen.between(SERVICE, FIRST_CLIENT).and_then(|it| seen.at_end(it)),
             seen.fact(FIRST_CLIENT, "breaker"),
         ]
     }),

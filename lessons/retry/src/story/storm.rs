@@ -37,10 +37,10 @@ const CARDS: &[Card] = &[
     }),
     Card::new("resume", service_runs_again)
         .act(|_| Some(Input::node(SERVICE, NodeFault::Resume)))
-        .pins(|seen| vec![seen.node(SERVICE), seen.fact(SERVICE, "queue")]),
+        .pins(|seen| vec![seen.fact(SERVICE, "goodput"), seen.fact(SERVICE, "stale")]),
     Card::new("well-again", is_well)
         .skimmed()
-        .pins(|seen| vec![seen.chart(OFFERED), seen.chart(QUEUE), seen.chart(GOODPUT)])
+        .pins(|seen| vec![seen.chart(OFFERED), seen.chart(QUEUE), seen.fact(SERVICE, "goodput")])
         .replay(given!["variant" = "no-budget"], Micros::ZERO, answers_and_queue),
 ];
 

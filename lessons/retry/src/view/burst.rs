@@ -37,6 +37,9 @@ pub fn client(client: &Client, lang: Lang) -> Fact {
         Some(op) if op.stage == Stage::Waiting => {
             (lang.pick("retries after", "重试前等待"), say!(lang, "{} ms", "{} 毫秒", op.wait.as_ms()))
         }
+        Some(op) if op.retries > 0 => {
+            (lang.pick("retried after", "已重试，等了"), say!(lang, "{} ms", "{} 毫秒", op.wait.as_ms()))
+        }
         Some(_) => (lang.pick("waits for a reply", "等待回复"), String::new()),
         None => (lang.pick("failed requests", "失败的请求"), client.stats.failed.to_string()),
     };

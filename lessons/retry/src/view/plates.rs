@@ -14,7 +14,7 @@ use kit::{NOBODY, arc};
 
 /// The clients face the service. The log and the backup stand beside the way between them.
 pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
-    let (clients, rows) = (retry.clients, 2 + u8::from(burst::is_burst(retry)));
+    let (clients, rows) = (retry.clients, 2 + u8::from(retry.clients > DETAILED_MAX));
     let all = (0..clients).map(|k| NodeId(FIRST_CLIENT.0 + k));
     let is_crowd = clients > DETAILED_MAX;
     let clients = match clients {
@@ -179,23 +179,23 @@ fn load(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
         waiting += 1;
         stale += usize::from(!is_awaited(world, call));
     }
-    let queue = match stale {
-        0 => waiting.to_string(),
-        _ => say!(lang, "{waiting} ({stale} given up)", "{waiting}（{stale} 个已被放弃）"),
-    };
+    let given_up = if stale == 0 { Piece::Words } else { Piece::Bad };
+    let is_behind = slot.power == Power::Up && stale * 2 > waiting;
+    let label = if is_behind { lang.pick("is running", "正在运行") } else { lang.pick("answers", "答复") };
     // Only the chart has a figure for the goodput: one for another stretch of time would seem to contradict it.
     let second = world.now().0 / 1_000_000;
     let is_silent = goodput(world) == 0 && measured::each(world).all(|stats| stats.goodput_in(second) == 0);
     let answers = match slot.power {
         Power::Paused(_) => Piece::Bad(say!(lang, "none now", "现在没有")),
-        _ if stale * 2 > waiting => Piece::Bad(say!(lang, "mostly too late", "大多太迟")),
+        _ if is_behind => Piece::Bad(say!(lang, "but far behind", "但积压严重")),
         _ if stale > 0 => Piece::Words(say!(lang, "some too late", "有些太迟")),
         _ if is_silent => Piece::Words(say!(lang, "none in time", "没有及时的")),
         _ => Piece::Good(say!(lang, "in time", "及时")),
     };
     vec![
-        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), queue).piled(waiting),
-        Fact::new("goodput", lang.pick("answers", "答复"), vec![answers]),
+        Fact::new("goodput", label, vec![answers]),
+        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), waiting.to_string()).piled(waiting),
+        Fact::new("stale", lang.pick("of those, given up", "其中已被放弃"), vec![given_up(stale.to_string())]),
     ]
 }
 

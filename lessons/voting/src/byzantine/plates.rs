@@ -65,6 +65,9 @@ impl Staged for Byzantine {
             facts.show(Fact::words("doubt", "", lang.pick("may be a traitor", "可能是叛徒")));
         } else {
             facts.show(line("order", say!(lang, "no order yet", "尚无命令"), None, lang));
+            if !lies(world, id) && shown.is_some_and(|(commander, _)| lies(world, commander)) {
+                facts.show(Fact::words("goal", "", lang.pick("IC1: act alike", "IC1：行动一致")));
+            }
         }
     }
 }

@@ -33,7 +33,7 @@ impl Staged for Majority {
             Zone::new(
                 Form::Line,
                 [self.client_id()],
-                Spot::new([0.0, 1.0, 0.0, 1.0], 220.0, 2).large(),
+                Spot::new([0.0, 1.0, 0.0, 1.0], 220.0, 2),
                 Spot::new([0.0, 1.0, 0.0, 1.0], 130.0, 2),
             ),
         ]
@@ -72,10 +72,10 @@ impl Staged for Majority {
 }
 
 /// The colour of a value, the same on messages and plates. An answer does not carry its input, but a value that is no
-/// square is wrong for every input.
+/// square is wrong for every input. A square may be wrong too, so squares have several colours.
 pub fn tint(value: u32) -> Tint {
-    let is_square = f64::from(value).sqrt().fract() == 0.0;
-    if is_square { Tint(2) } else { WRONG }
+    let root = value.isqrt();
+    if root * root == value { [Tint(1), Tint(2), Tint(4)][root as usize % 3] } else { WRONG }
 }
 
 fn verdict(right: bool) -> Tint {
@@ -166,7 +166,7 @@ fn voter(majority: &Majority, world: &World, id: NodeId, seen: &Voter, lang: Lan
         _ => judged(said, false, lang),
     });
     let output = output.unwrap_or_else(nothing);
-    facts.show(Fact::new("answers", lang.pick("answers", "答案"), answers));
+    facts.show(Fact::new("answers", lang.pick("counted", "计入"), answers));
     facts.show(Fact::new("majority", label, votes));
     facts.show(Fact::new("output", lang.pick("output", "输出"), output));
 }

@@ -1,15 +1,15 @@
 //! The stage in words: where the nodes stand, and what their plates say.
 
-use super::super::{Drawn, OPEN, Staged, Worded, World};
+use super::super::{Drawn, Mode, OPEN, Staged, Worded, World};
 use super::client;
-use super::view::{counted, is_just_read};
+use super::view::{counted, is_just_read, is_past_reading};
 use crate::protocol;
-use crate::protocol::quorum::{Client, Disk, Phase, Quorum, Tally, Timer, Version};
+use crate::protocol::quorum::{Client, Disk, Message, Phase, Quorum, Tally, Timer, Version};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
-use kit::arc;
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::NodeFacts;
+use kit::{arc, strung};
 
 impl Staged for Quorum {
     /// A horseshoe round the first client, so that the band of a quorum takes in few who are not its members.
@@ -70,10 +70,30 @@ impl Staged for Quorum {
             (None, votes) => say!(lang, "{votes} votes", "{votes} 票"),
         });
         if let (Some(held), Some(_)) = (own.intention, &slot.node) {
+            if is_vote_late(world, id) {
+                facts.show(Fact::words("late", "", lang.pick("vote is late", "选票未到")));
+            }
             facts.show(Fact::words("agreed", "", say!(lang, "agrees to v{}", "同意版本 {}", held.version)).on_disk());
         }
         facts.show(Fact::new("copy", "", copy(own.version, own.value, lang)).on_disk());
+        let mut readers = self.client_ids().filter_map(|id| client(world, id)).filter(|it| has_read_own_update(it));
+        if readers.any(|it| it.learned.from.contains(&id) && it.passed.from.contains(&id)) {
+            let version = Piece::Chip(say!(lang, "v{}", "版本 {}", own.version), Tint::cycle(own.version));
+            facts.show(Fact::new("shared", "", vec![Piece::Words(say!(lang, "in both", "交集")), version]));
+        }
     }
+}
+
+/// Whether a copy's vote is on its way to a client that no longer waits.
+fn is_vote_late(world: &World, id: NodeId) -> bool {
+    world.in_flight().values().any(|it| {
+        let is_vote = matches!(Quorum::message_of(&it.payload), Some(Message::Agree { .. }));
+        is_vote && it.from == id && super::waiting(world, it.to).is_none()
+    })
+}
+
+fn has_read_own_update(client: &Client) -> bool {
+    !client.passed.from.is_empty() && client.learned.version == client.passed.version
 }
 
 /// What a node has on its disk.
@@ -100,10 +120,14 @@ fn copy(version: Version, value: u64, lang: Lang) -> Vec<Piece> {
 
 /// What a client is at, or else how its last request ended.
 fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: Lang) -> Vec<Fact> {
-    let (answered, agreed) = (lang.pick("answered", "已答复"), lang.pick("agreed", "已同意"));
+    let (answered, agreed) = (lang.pick("answered", "已答复"), lang.pick("votes in", "已收到"));
     let enough = |label, tally: &Tally| {
         let (votes, all) = (quorum.votes_of(tally.from.iter().copied()), quorum.votes_all());
         Fact::new("votes", label, vec![Piece::Good(say!(lang, "{votes} of {all}", "{votes}/{all} 票"))])
+    };
+    let members = |name, label, tally: &Tally| {
+        let ids = quorum.representative_ids().filter(|id| tally.from.contains(id));
+        Fact::words(name, label, strung(ids.map(|id| quorum.name(id)), " "))
     };
     let version = client.learned.version;
     let found = Fact::new("found", lang.pick("read", "读到"), copy(version, value_of(world, version), lang));
@@ -114,10 +138,10 @@ fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: La
             let votes = |label| Fact::words("votes", label, counted(quorum, waiting, lang));
             match &waiting.phase {
                 Phase::Inquiring(_) => vec![votes(lang.pick("answers", "答复")), wish],
-                Phase::Asking { agreed, .. } if agreed.is_empty() => {
+                Phase::Asking { agreed, .. } if agreed.is_empty() && !is_past_reading(quorum, world) => {
                     vec![enough(answered, &client.learned), wish, found]
                 }
-                Phase::Asking { .. } => vec![votes(lang.pick("agreed", "同意")), wish, found],
+                Phase::Asking { .. } => vec![votes(lang.pick("votes in", "收到")), wish, found],
             }
         }
         (None, Some(last)) if !client.passed.from.is_empty() => vec![
@@ -126,6 +150,11 @@ fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: La
                 .on_disk(),
         ],
         _ if client.learned.from.is_empty() => vec![Fact::words("wish", "", lang.pick("idle", "空闲"))],
+        _ if has_read_own_update(client) => vec![
+            found,
+            members("readers", lang.pick("read quorum", "读仲裁集合"), &client.learned),
+            members("writers", lang.pick("write quorum", "写仲裁集合"), &client.passed),
+        ],
         _ => vec![enough(answered, &client.learned), found],
     }
 }

@@ -113,7 +113,7 @@ pub fn is_just_read(quorum: &Quorum, world: &World, id: NodeId) -> bool {
 }
 
 /// Whether an update has left its read quorum behind: copies have begun to agree, or it has passed.
-fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
+pub fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
     let is_locked = |id| disk(world, id).is_some_and(|disk| disk.intention.is_some());
     let clients = || quorum.client_ids().filter_map(|id| client(world, id));
     match clients().find_map(|client| client.waiting.as_ref()) {

@@ -42,7 +42,7 @@ const CARDS: &[Card] = &[
     Card::new("outvoted-lie", all_decided).pins(|seen| vec![false_reports(seen), lieutenants(seen), given_order(seen)]),
     Card::new("commander", lied::<true>)
         .act(commander_lies)
-        .pins(|seen| vec![given_order(seen), orders(seen), lieutenants(seen)]),
+        .pins(|seen| vec![given_order(seen), orders(seen), seen.facts(&loyal(seen), "goal")]),
     Card::new("same", all_decided)
         .pins(|seen| {
             // The first lieutenant's plate has two numbers already.

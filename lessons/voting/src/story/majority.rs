@@ -39,7 +39,7 @@ const CARDS: &[Card] = &[
     Card::new("answers", answered)
         .pins(|seen| vec![seen.message(|it| it.to == first_voter(seen) && it.arrived), tally(seen)]),
     Card::new("majority", |_, records| Majority::noted(records, |note| matches!(note, Note::Voted { .. })))
-        .pins(|seen| vec![tally(seen), voter_output(seen)]),
+        .pins(|seen| vec![tally(seen), voter_output(seen), late_answer(seen)]),
     Card::new("wrong", module_fails)
         .act(module_lies)
         .pins(|seen| vec![seen.fact(faulty(seen), "answer"), answers(seen, true), seen.node(first_voter(seen))]),
@@ -73,6 +73,12 @@ fn tally(seen: &Seen<'_, Voting>) -> Option<Subject> {
 
 fn voter_output(seen: &Seen<'_, Voting>) -> Option<Subject> {
     seen.message(|it| it.from == first_voter(seen))
+}
+
+/// An answer that is still on its way, or else the voter's list that lacks it.
+fn late_answer(seen: &Seen<'_, Voting>) -> Option<Subject> {
+    let voter = first_voter(seen);
+    seen.at_end(seen.message(|it| it.to == voter && !it.arrived).unwrap_or(Subject::fact(voter, "answers")))
 }
 
 /// The answers to the latest input: that of the faulty module, or those of the others.

@@ -73,7 +73,7 @@ fn stale_pins(seen: &Seen<'_, Voting>) -> Pins {
     let newest = all.iter().filter_map(version).max();
     let old: Vec<NodeId> = all.iter().copied().filter(|id| version(id) < newest).collect();
     let is_shared = |id: &NodeId| drawn.iter().all(|set| set.nodes.is_empty() || set.nodes.contains(id));
-    let newer = all.into_iter().find(is_shared).and_then(|id| answer(seen, id)).unwrap_or(Subject::Set(0));
+    let newer = all.into_iter().find(is_shared).map_or(Subject::Set(0), |id| Subject::fact(id, "shared"));
     vec![seen.facts(&old, "copy"), seen.at_end(newer), client_fact(seen, "found")]
 }
 

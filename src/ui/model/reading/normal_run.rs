@@ -1,9 +1,7 @@
-//! The run without faults that stands beside a lesson's rules. Its script is in the prose, with a line for each round.
+//! The run without faults that stands beside a lesson's rules. Its link is in the prose, with a line for each round.
 
 use crate::lessons::Opening;
-use crate::session::words::{NamesOf, parse, play};
 use crate::sim::{Micros, NodeId};
-use kit::entry::SEED;
 
 /// The section of the prose.
 pub const SECTION: &str = "rules.run";
@@ -19,17 +17,13 @@ pub struct NormalRun {
 }
 
 impl NormalRun {
-    /// Plays the script in the HTML of [`SECTION`]. Its first act fixes the latency, and the diagram begins at its second.
+    /// Replays the link in the HTML of [`SECTION`]. Its first act fixes the latency, and the diagram begins at its second.
     pub fn play(lesson: &Opening, html: &str) -> Option<Self> {
-        let text = html.split_once("<code>")?.1.split_once("</code>")?.0;
-        let mut run = (lesson.open)(lesson.first_params(), SEED).ok()?;
-        run.set_questions(false);
-        let script = parse(text, &NamesOf(&*run)).ok()?;
-        play(&mut *run, &script).ok()?;
+        let link = html.split_once("?run=")?.1.split('"').next()?;
+        let run = (lesson.open_link)(link).ok()?;
         let (from, mut arrows) =
             (run.script().0.get(1)?.at, run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows);
         arrows.retain(|it| it.sent_at >= from);
-        arrows.sort_unstable_by_key(|it| it.sent);
         let mut nodes = run.nodes();
         nodes.retain(|(id, _, is_server)| *is_server || arrows.iter().any(|it| it.from == *id || it.to == *id));
         let place = |id: NodeId| nodes.partition_point(|node| node.0 < id);
@@ -37,7 +31,7 @@ impl NormalRun {
         Some(Self {
             rounds: rounds.map(|round| round.iter().map(|it| (place(it.from), place(it.to))).collect()).collect(),
             names: nodes.into_iter().map(|(_, name, _)| name).collect(),
-            link: run.link().ok()?,
+            link: link.to_owned(),
         })
     }
 }
