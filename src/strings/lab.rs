@@ -113,6 +113,8 @@ tables! {
         "如果你的学习平台支持 SCORM 课件包，就不需要服务器：下载下方的课件包，上传到平台即可。";
     course_optional: "Optional experiments, which earn no marks", "选做的实验（不计分）";
     course_variants_note: "In the lesson's tab “Experiments” you can run versions of the algorithm that have a deliberate bug.", "在本课的“实验”标签页中，可以运行故意留有错误的算法版本。";
+    course_hand_in: "Go to handing in", "去提交作业";
+    teach_last_course: "Use the course that you opened last", "使用最近打开的课程安排";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";

@@ -210,6 +210,16 @@ export default {
     await role(page, 'won').locator('.btn--primary').click();
     assert.equal(await page.innerText('dialog [data-role=instructions] p'), instructions);
     assert.match(await page.locator('dialog textarea').inputValue(), /^Ada \(s1\),design\/level-1,/);
+    await page.locator('dialog textarea').hover();
+    await page.mouse.down();
+    await page.mouse.move(5, 5);
+    await page.mouse.up();
+    await page.getByRole('link', { name: 'hand them all in at once' }).click();
+    await page.getByRole('link', { name: 'The course' }).click();
+    await page.getByRole('link', { name: 'Go to handing in' }).waitFor();
+    await page.getByRole('link', { name: 'Teach', exact: true }).click();
+    await page.getByRole('button', { name: 'Use the course that you opened last' }).click();
+    await page.getByText('Its tasks: 1.').waitFor();
   },
 
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {

@@ -78,7 +78,8 @@ pub fn HandIn(props: &Props) -> Html {
     let (name, signed) = (name(), signed_name());
     let line = |run: &Run| submission(&signed, run.lesson, &run.task, &run.address);
     let lines: Vec<String> = props.runs.iter().map(line).collect();
-    let rows = (lines.len() + 1).min(ROWS_MAX);
+    let rows = (3 * lines.len()).min(ROWS_MAX);
+    let all_tasks = enrolment::course().map(|course| format!("#/tasks?{course}")).filter(|it| *it != site_url::asked());
     let content = match (lines.is_empty(), name.trim().is_empty()) {
         (true, _) => html! { <p class="notice">{ more.no_run }</p> },
         (_, true) => html! { <p class="quiet">{ more.hand_in_nameless }</p> },
@@ -90,6 +91,7 @@ pub fn HandIn(props: &Props) -> Html {
             <p>{ more.hand_in_note }</p>
             { name_field(strings, "help-hand-in", &name, &typed) }
             { content }
+            if let Some(address) = all_tasks { <p>{ more.hand_in_more }{ " " }<a href={address}>{ more.hand_in_rest }</a></p> }
         </Dialog>
     }
 }

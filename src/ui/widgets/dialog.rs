@@ -3,6 +3,7 @@
 
 use super::icons::{Sign, icon};
 use crate::ui::browser::settings::use_prefs;
+use std::cell::Cell;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
@@ -28,13 +29,19 @@ pub fn Dialog(props: &Props) -> Html {
             let _ = dialog.show_modal();
         }
     });
+    // A drag from the content to the backdrop, as when text is selected, also ends with a click on the dialog itself.
+    let began_inside = use_memo((), |()| Cell::new(false));
+    let on_press = {
+        let (began_inside, dialog) = (began_inside.clone(), dialog.clone());
+        move |event: PointerEvent| began_inside.set(event.target_dyn_into::<Element>() != dialog.cast())
+    };
     let on_click = {
         let dialog = dialog.clone();
         move |event: MouseEvent| {
             let Some(dialog) = dialog.cast::<HtmlDialogElement>() else {
                 return;
             };
-            if closes(&event, &dialog) {
+            if closes(&event, &dialog, began_inside.take()) {
                 dialog.close();
             }
         }
@@ -42,7 +49,7 @@ pub fn Dialog(props: &Props) -> Html {
     let on_close = props.on_close.reform(|_: Event| ());
     html! {
         <dialog ref={dialog} class="dialog" aria-labelledby="dialog-title"
-            onclose={on_close} onclick={on_click}>
+            onclose={on_close} onclick={on_click} onpointerdown={on_press}>
             <div class="dialog__inner">
                 <header class="dialog__head">
                     <h2 id="dialog-title">{ &props.title }</h2>
@@ -58,10 +65,10 @@ pub fn Dialog(props: &Props) -> Html {
 }
 
 /// True for a click on the backdrop, whose target is the dialog itself, or on a closing button.
-fn closes(event: &MouseEvent, dialog: &HtmlDialogElement) -> bool {
+fn closes(event: &MouseEvent, dialog: &HtmlDialogElement, began_inside: bool) -> bool {
     let Some(target) = event.target_dyn_into::<Element>() else {
         return false;
     };
     let on_button = target.closest("[data-close]").ok().flatten().is_some();
-    on_button || &target == AsRef::<Element>::as_ref(dialog)
+    on_button || !began_inside && &target == AsRef::<Element>::as_ref(dialog)
 }

@@ -16,7 +16,7 @@ use crate::ui::browser::classroom_url;
 use crate::ui::browser::site_url;
 use crate::ui::model::route::{Page, Route};
 use crate::ui::pages::class::CLASS_SLOT;
-use crate::ui::pages::homework::assignments;
+use crate::ui::pages::homework::{assignments, storage};
 use crate::ui::pages::lesson_prose::{every_lesson, use_words};
 use crate::ui::widgets::copy_button::CopyButton;
 use gloo_events::EventListener;
@@ -259,6 +259,8 @@ fn new_key() -> String {
 
 /// The field for the link of a course that was made earlier: its marks depend on it.
 fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
+    let last = Syllabus::read(&storage::course()).ok().filter(|_| syllabus.is_empty());
+    let take_last = last.map(|last| set.reform(move |_: MouseEvent| known(last.clone())));
     let (set, lab) = (set.clone(), LabStrings::of(lang));
     let pasted = move |event: InputEvent| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else {
@@ -291,6 +293,7 @@ fn earlier_course(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> 
                 <input autocomplete="off" spellcheck="false" oninput={pasted} aria-describedby="help-earlier" data-role="earlier" />
             </label>
             <p id="help-earlier" class="field__help" role="status">{ help }</p>
+            if let Some(onclick) = take_last { <button type="button" class="btn" {onclick}>{ lab.teach_last_course }</button> }
         </div>
     }
 }

@@ -126,6 +126,11 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
         title => title,
     };
     let lacking = syllabus.lacking(chunks::entry, lessons::story_names);
+    let is_solved =
+        |task: &String| task.split_once('/').is_some_and(|(id, task)| solved_before(id).iter().any(|it| it.id == task));
+    // A package reports to its platform by itself.
+    let has_solved =
+        site_url::packed_course().is_none() && syllabus.rules(chunks::entry, &[]).tasks.iter().any(is_solved);
     let entries = course.lessons.iter().filter_map(|chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
         Some(lesson(chosen, entry, syllabus, words, (lang, on_hand_in)))
@@ -143,6 +148,7 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
             if syllabus.key.is_none() || enrolment::id().is_some() {
+                if has_solved { <p><a class="btn btn--primary" href={format!("#/tasks?{query}")}>{ lab.course_hand_in }</a></p> }
                 { own_stories::in_course(syllabus, lang) }
                 if !course.lessons.is_empty() {
                     <Resume {lang} course={query.clone()} progress={progress()} on_change={Callback::noop()} />
