@@ -136,14 +136,14 @@ export default {
   },
 
   async 'the hall reads the whole of a card beside a chart, and the letters of the stage'(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/load-balancing', width: 1280, height: 720, clock: true });
+    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/retry?story=storm', width: 1280, height: 720, clock: true });
     const { page } = lesson;
     await lesson.onward();
     const card = await page.locator('.story__step .sentences').innerText();
     await page.keyboard.press('p');
     assert.equal(await page.locator('.hall__caption .sentences').innerText(), card);
-    for (const part of ['.hall__caption .sentences :is(ol, p)', '.chart figure > p', '.chart li', '.chart svg']) assert.ok(await lesson.inView(part), part);
-    assert.ok(await page.locator('.chart figure > p').evaluate((it) => it.scrollWidth <= it.clientWidth), 'its title is whole');
+    for (const part of ['.hall__caption .sentences :is(ol, p)', '.main-chart figure > p', '.main-chart li', '.main-chart svg']) assert.ok(await lesson.inView(part), part);
+    assert.ok(await page.locator('.main-chart figure > p').evaluate((it) => it.scrollWidth <= it.clientWidth), 'its title is whole');
     await frames(page, 3);
     assert.ok((await smallest(page)) >= 19, `${await smallest(page)} px`);
   },

@@ -90,7 +90,7 @@ export default {
     const entry = (name) => page.locator('.bar__pages').getByRole('link', { name, exact: true });
     const isAtMap = () => Math.abs(document.querySelector('.home__map')?.getBoundingClientRect().top) < 100;
     await page.locator('[data-page=teach] h1').waitFor();
-    assert.deepEqual(await hrefs(page.locator(':is([data-role=ways], [data-role=as-student]) a')), ['#/guide', '#/course', '#/tasks']);
+    assert.deepEqual(await hrefs(page.locator(':is([data-role=ways], [data-role=as-student]) a')), ['#/lesson/retry?story=lost&lecture=1', '#/guide', '#/story', '#/course', '#/tasks']);
     await entry('Lab').click();
     await page.locator('[data-page=broken] h1').waitFor();
     assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/broken', '#/compare', '#/history']);

@@ -26,7 +26,7 @@ export function measure() {
     const [from, to] = [5, -5].map((inset, end) => new DOMPoint(x.baseVal.value + end * width.baseVal.value + inset, y.baseVal.value + end * height.baseVal.value + inset).matrixTransform(svg.getScreenCTM()));
     return { left: from.x, top: from.y, right: to.x, bottom: to.y };
   };
-  const drawn = [...all('.node__shape, .backdrop > *, .lamp, .history'), ...all('.logs--main table', document)];
+  const drawn = [...all('.node__shape, .backdrop > *, .lamp, .history'), ...all('.logs--main table, .main-chart svg', document)];
   const parts = [...drawn.map(box), ...[...svg.querySelectorAll('.node--absent .node__hit')].map(place)];
   const span = (low, high) => Math.max(...parts.map((it) => it[high])) - Math.min(...parts.map((it) => it[low]));
   const texts = all('text').filter((it) => it.textContent.trim());
@@ -46,13 +46,13 @@ export function measure() {
   // Pins take no pointer, so they are given one to see what is on top there.
   const notes = svg.querySelector('.play-marks:has(.pin)') ?? svg.querySelector('.notes');
   notes.style.pointerEvents = 'auto';
-  const pins = [...all('.pin'), ...all('.logs--main .logs__pin', document)].filter((pin) => pin.contains(document.elementFromPoint(...middle(pin))));
+  const pins = [...all('.pin'), ...all('.logs--main .logs__pin, .chart__pin', document)].filter((pin) => pin.contains(document.elementFromPoint(...middle(pin))));
   notes.style.pointerEvents = '';
   const controls = all('button, a[href], input, select, summary, [role=slider]', document).filter((it) => {
     const hit = document.elementFromPoint(...middle(it));
     return !svg.contains(it) && hit && (it.contains(hit) || hit.contains(it));
   });
-  const onward = box(document.querySelector('.story__onward, [data-role=start-again]'));
+  const onward = box(document.querySelector('.story__onward, [data-role=start-again], .playground__try .btn'));
   return {
     share: (span('left', 'right') * span('top', 'bottom')) / (innerWidth * innerHeight),
     letters: Math.min(...texts.map((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().d)),
@@ -64,7 +64,7 @@ export function measure() {
     logControls: controls.filter((it) => it.matches('[data-role=show-logs], [data-role=logs] input[type=range]')).length,
     canContinue: controls.includes(document.querySelector('.story__onward:enabled')),
     kinds: [...new Set(texts.map((it) => it.classList[0] ?? it.parentElement.classList[0]))],
-    isBesideLogs: Boolean(document.querySelector('.logs--main')),
+    isBesidePicture: Boolean(document.querySelector('.logs--main, .main-chart')),
     places: JSON.stringify([box(svg), onward.bottom, onward.right]),
   };
 }

@@ -119,8 +119,21 @@ export class Lesson {
 
   /** Presses Continue until the run stands at the card of this name. The visit needs `clock`. */
   async toCard(card) {
-    for (let press = 0; press < 20; press++) if ((await this.onward()) === card) return;
+    for (let press = 0; press < 20; press++) {
+      await this.page.locator('.story__onward').click();
+      await this.finishAnimation();
+      if ((await this.page.getAttribute('.story__step, .story__end, .hook', 'data-story')) === card) return;
+    }
     throw new Error(`Continue did not lead to the card ${card}.`);
+  }
+
+  /** Ends what is playing as a clicker does. The walks through each lesson have drawn those frames already. */
+  async finishAnimation() {
+    await this.page.evaluate(async () => {
+      await globalThis.settled();
+      document.querySelector('[data-playing=true]')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true, cancelable: true }));
+    });
+    await this.skipTo(`${RUN}[data-playing=false]`);
   }
 
   /** Leaves the lesson for the map, or for its course, by the link in the picker. */

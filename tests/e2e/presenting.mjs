@@ -5,12 +5,11 @@ import { findings } from './access.mjs';
 
 const HALL = { width: 1280, height: 720, clock: true, calm: true, before: 'Element.prototype.requestFullscreen = async () => {};' };
 const SLIDE = '[data-role=slide]';
-const STANDS = '[data-role=run][data-playing=false]';
 
 async function click(lesson, key) {
   await lesson.page.keyboard.press(key);
   await lesson.rendered();
-  await lesson.skipTo(STANDS);
+  await lesson.finishAnimation();
 }
 
 /** Presses a key until a selector of Playwright matches. */
@@ -42,6 +41,24 @@ export default {
     await click(lesson, 'PageDown');
     assert.match(await page.innerText('.hall__question [role=status]'), /What happens: no\s+Voters first compare/);
     assert.ok((await isWhole(page, '.hall__question')) && (await lesson.inView('[data-role=logs] tbody')));
+    assert.deepEqual(await findings(page), []);
+  },
+
+  async "a card has its system's links, its messages' times, no stale clock, and a large chart if it is about that"(visits) {
+    const lesson = await presented(visits, 'design?card=shop');
+    const { page } = lesson;
+    const open = async (query) => {
+      await lesson.reopen(`#/lesson/${query}&lecture=1`);
+      await page.locator('.hall__caption li').first().waitFor();
+    };
+    const wires = await page.locator('.link__wire').evaluateAll((all) => all.filter((it) => getComputedStyle(it).opacity === '1').length);
+    assert.equal(wires, 9);
+    assert.equal(await page.locator('[data-role=chart]').count(), 0);
+    await open('clock-sync?card=asked');
+    const words = await page.textContent('.stage');
+    assert.ok(words.includes('takes 10 ms') && words.includes('takes 70 ms') && !words.includes('clock −'), words);
+    await open('retry?story=storm&card=load');
+    assert.ok((await page.locator('[data-role=chart] svg').boundingBox()).height > HALL.height / 3);
     assert.deepEqual(await findings(page), []);
   },
 

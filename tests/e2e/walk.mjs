@@ -121,9 +121,9 @@ function assertLegible(id, rows, isThorough) {
     const share = median('share');
     const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
     if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { measured: seen.length, share, letters, controls });
-    // On a projector a long caption takes its room from the stage. A story about logs gives the most room to their table.
-    for (const isBesideLogs of new Set(screen.isPresented ? [] : seen.map((it) => it.isBesideLogs))) {
-      const places = new Set(seen.filter((it) => it.isBesideLogs === isBesideLogs).map((it) => it.places));
+    // On a projector a long caption takes its room from the stage. A card about logs or a chart gives them the most room.
+    for (const isBesidePicture of new Set(screen.isPresented ? [] : seen.map((it) => it.isBesidePicture))) {
+      const places = new Set(seen.filter((it) => it.isBesidePicture === isBesidePicture).map((it) => it.places));
       assert.equal(places.size, 1, `${screen.name}: the stage and Continue stay in their places, and were at ${[...places]}`);
     }
 

@@ -116,7 +116,7 @@ pub static ACTIONS: Actions = Actions {
     heading: LessonPage::heading,
     outcomes: |page, _| page.outcomes().unwrap_or_default(),
     logs: |page, _| page.logs().unwrap_or_default(),
-    main_picture: |page, ctx| page.main_logs().or_else(|| page.main_chart(ctx)).unwrap_or_default(),
+    main_picture: |page, _| page.main_picture().unwrap_or_default(),
     ways_back: LessonPage::ways_back,
     overlays: LessonPage::overlays,
     live: |page, _| page.live_region(),

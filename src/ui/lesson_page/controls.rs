@@ -6,7 +6,6 @@ use crate::scene::Stretch;
 use crate::session::Status;
 use crate::sim::Micros;
 use crate::strings::{PlayStrings, Strings};
-use crate::ui::browser::animation::is_medium;
 use crate::ui::browser::chunks::{Chunk, Coming, known_id};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::site_url::packed_course;
@@ -123,7 +122,7 @@ impl LessonPage {
                 <Deferred>
                     <Timeline status={status.clone()} marks={shown.marks.clone()} branches={shown.branches.clone()}
                         lanes={links.lanes.clone()} revision={shown.revision} actors={shown.actors.clone()}
-                        since={self.strip_since(status)} flags={self.free.flags.clone()} chart={self.chart(ctx).filter(|_| !self.has_main_chart())} zooms={self.is_free()} on_act={&links.act} />
+                        since={self.strip_since(status)} flags={self.free.flags.clone()} chart={self.chart().filter(|_| !self.has_main_chart())} zooms={self.is_free()} on_act={&links.act} />
                 </Deferred>
             </div>
         }
@@ -154,26 +153,31 @@ impl LessonPage {
         Some(earliest.unwrap_or(last).1)
     }
 
-    /// A phone has no room beside the stage.
     fn has_main_chart(&self) -> bool {
-        self.data.staging.card.as_ref().is_some_and(Card::is_about_chart) && !is_medium("(max-width: 900px)")
+        self.data.staging.card.as_ref().is_some_and(Card::is_about_chart)
+    }
+
+    /// What stands beside the stage, if a table of logs or a chart is the point.
+    pub(super) fn main_picture(&self) -> Option<Html> {
+        self.main_logs().or_else(|| self.main_chart())
     }
 
     /// The chart of the whole run beside the stage, at a card that is about it.
-    pub(super) fn main_chart(&self, ctx: &Context<Self>) -> Option<Html> {
-        let chart = self.chart(ctx).filter(|_| self.has_main_chart())?;
+    fn main_chart(&self) -> Option<Html> {
+        let chart = self.chart().filter(|_| self.has_main_chart())?;
         let window = Stretch::fitted(Micros::ZERO, self.data.status.as_ref()?.now, Micros::from_ms(4));
         Some(html! { <div class="main-chart" data-role="chart">{ chart.emit(window) }</div> })
     }
 
     /// Draws the lesson's chart on a stretch of time.
-    fn chart(&self, ctx: &Context<Self>) -> Option<Callback<Stretch, Html>> {
+    fn chart(&self) -> Option<Callback<Stretch, Html>> {
         // For an audience, a card that does not speak of it needs that room for its sentences.
         let is_other = |card: &Card| self.data.staged.is_some() && !card.is_about_chart();
         if self.panes.presenter && self.data.staging.card.as_ref().is_some_and(is_other) {
             return None;
         }
-        let (chart, revision, coming) = (self.links.chart.clone()?, self.data.revision, panels_coming(ctx));
+        let (chart, revision, coming) =
+            (self.links.chart.clone()?, self.data.revision, panels_coming(&self.links.page));
         let pins = self.data.staging.card.as_ref().map_or_else(Vec::new, Card::chart_pins);
         Some(Callback::from(move |window| match INSIDE_SLOT.get().map(|inside| inside.panels) {
             Some(panels) => (panels.chart)(Charted { chart: chart.clone(), window, revision, pins: pins.clone() }),
@@ -183,7 +187,7 @@ impl LessonPage {
 }
 
 /// The placeholder shown while a panel loads.
-pub(super) fn panels_coming(ctx: &Context<LessonPage>) -> Html {
-    let on_here = ctx.link().callback(|()| Msg::Here);
+pub(super) fn panels_coming(page: &yew::html::Scope<LessonPage>) -> Html {
+    let on_here = page.callback(|()| Msg::Here);
     html! { <Coming chunks={vec![Chunk::Panels]} {on_here} /> }
 }

@@ -34,7 +34,7 @@ impl LessonPage {
                     data-role="run" data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
                     data-digest={self.data.digest.map(digest_hex)} data-playing={self.is_playing().to_string()}>
                     { self.broken_on_purpose() }
-                    <div class="lesson__stage">{ self.tool_bar() }{ self.stage() }{ self.main_logs() }</div>
+                    <div class="lesson__stage">{ self.tool_bar() }{ self.stage() }{ self.main_picture() }</div>
                     { notices(self.prefs.strings(), &self.news.notices, &self.links.dismiss) }
                 </section>
                 <div class="frame__bar">

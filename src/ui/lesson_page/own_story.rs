@@ -224,7 +224,7 @@ impl Hosting for Presentation {
                     { page.tool_bar() }
                     // A stage keeps its layout, which another lesson cannot use.
                     <>{ for [html! { <key={self.runs[self.place()].about().id}>{ page.stage() }</> }] }</>
-                    { page.after_action(ctx, |actions| actions.main_picture) }
+                    { page.main_picture() }
                 </section>
                 { page.strip(ctx, status) }
                 { page.dock(ctx, status) }

@@ -55,7 +55,9 @@ impl LessonPage {
     /// An audience sees only what the clicker does next.
     fn next_button(&self, view: &PlaygroundView) -> Option<Html> {
         let strings = PlayStrings::of(self.lang());
-        let words = match self.next_press()? {
+        let press = self.next_press()?;
+        let role = if matches!(press, Press::Suggestion(_)) { "suggestion" } else { "next-press" };
+        let words = match press {
             _ if self.situation().is_animated => strings.skip.to_owned(),
             Press::Suggestion(place) | Press::Optional(place) => view.suggestions[place].label.clone(),
             Press::Outcome(_) => strings.skip.to_owned(),
@@ -64,7 +66,7 @@ impl LessonPage {
         };
         Some(html! {
             <div class="playground__try">
-                <button type="button" class="btn btn--primary" data-role="suggestion" onclick={self.links.act.reform(|_| Act::Continue)}>
+                <button type="button" class="btn btn--primary" data-role={role} onclick={self.links.act.reform(|_| Act::Continue)}>
                     <span>{ words }</span>{ icon(Sign::Onward) }
                 </button>
             </div>

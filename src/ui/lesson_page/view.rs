@@ -353,7 +353,7 @@ impl LessonPage {
         }
         let content = match INSIDE_SLOT.get() {
             Some(inside) => (inside.inspector)(self, status).unwrap_or_default(),
-            None => panels_coming(ctx),
+            None => panels_coming(ctx.link()),
         };
         html! {
             <div class="lesson__inspector">

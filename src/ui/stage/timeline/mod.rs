@@ -66,6 +66,7 @@ impl PartialEq for TimelineProps {
             && Rc::ptr_eq(&self.marks, &other.marks)
             && Rc::ptr_eq(&self.branches, &other.branches)
             && Rc::ptr_eq(&self.flags, &other.flags)
+            && self.chart.is_some() == other.chart.is_some()
             && (self.revision, self.since, self.zooms) == (other.revision, other.since, other.zooms)
     }
 }
