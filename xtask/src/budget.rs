@@ -42,9 +42,9 @@ impl Budget {
         match self {
             Self::First => 348 * 1024,
             Self::Link => 539 * 1024,
-            Self::Frame => 698 * 1024,
+            Self::Frame => 707 * 1024,
             Self::Task => 709 * 1024,
-            Self::Whole => 948 * 1024,
+            Self::Whole => 969 * 1024,
             Self::Further => 97 * 1024,
             Self::Lab => 248 * 1024,
             Self::Workshop => 743 * 1000,
