@@ -1,4 +1,4 @@
-//! What `netsplit design --json` gave in release 0.1.4, in `released/scorecards-883e767d.txt`. That file never changes.
+//! What `netsplit design --json` gave in each release, in `released/scorecards-*.txt`. Those files never change.
 //!
 //! A row has the arguments, the exit status and the output, with ` | ` between them. A refusal's output is `null`.
 
@@ -13,8 +13,8 @@ const CORRECTABLE: [&str; 9] =
     ["reason", "why", "link", "digest", "pages_percent", "orders_percent", "lost", "charged_twice", "order_ms"];
 
 fn rows() -> Vec<(&'static str, i32, Value)> {
-    let rows = include_str!("released/scorecards-883e767d.txt");
-    assert_eq!(rows.lines().count(), 7, "it must stay as released");
+    let rows = concat!(include_str!("released/scorecards-883e767d.txt"), include_str!("released/scorecards-0.1.5.txt"));
+    assert_eq!(rows.lines().count(), 9, "it must stay as released");
     let read = |row: &'static str| {
         let [args, status, output] = row.splitn(3, " | ").collect::<Vec<_>>()[..] else {
             panic!("{row}");

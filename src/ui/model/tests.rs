@@ -1,15 +1,19 @@
-//! Addresses and browser storage as release 0.1.4 wrote them, in `tests/it/released/`. Those files never change.
+//! Addresses and browser storage as releases 0.1.4 and 0.1.5 wrote them, in `tests/it/released/`. Those files never change.
 
 use super::design::asked::Asked;
 use super::design::drafts::Drafts;
 use super::lecture::{LECTURE, Lecture};
+use super::my_story::Story;
 use super::route::{CARD, Route, asked, asked_story, asks_designer};
 use super::story_progress::{Bookmark, Standing, StoryId, StoryProgress};
 use super::walk::place_of;
+use crate::homework::syllabus::Syllabus;
 use crate::homework::{known, read_kept};
+use crate::i18n::Lang;
 use crate::lessons::design::scorecard::{Choice, Choices, Level};
 use crate::lessons::find;
 use crate::session::Params;
+use kit::session::Playable;
 
 /// The address of every card, in the order of its story.
 const CARDS: &str = include_str!("../../../tests/it/released/cards-883e767d.txt");
@@ -17,6 +21,11 @@ const CARDS: &str = include_str!("../../../tests/it/released/cards-883e767d.txt"
 const DESIGNS: &str = include_str!("../../../tests/it/released/designs-883e767d.txt");
 /// A row has a key, a space and the value, which may itself begin with a space.
 const STORAGE: &str = include_str!("../../../tests/it/released/storage-883e767d.txt");
+/// A row has a brief's address, its task, and for some the run that won it.
+const BRIEFS: &str = include_str!("../../../tests/it/released/briefs-0.1.5.txt");
+const COURSE: &str = include_str!("../../../tests/it/released/course-0.1.5.txt");
+const STORY_FILE: &str = include_str!("../../../tests/it/released/story-0.1.5.txt");
+const STORY_LINK: &str = include_str!("../../../tests/it/released/story-link-0.1.5.txt");
 
 fn stored(key: &str) -> &'static str {
     let value = |row: &'static str| row.strip_prefix("netsplit.")?.strip_prefix(key)?.strip_prefix(' ');
@@ -113,4 +122,39 @@ fn released_progress_keeps_its_tasks_and_levels_with_runs_that_solve_them() {
     }
     let is_won = |level: &Level| level.task().is_some_and(|id| known(stored("solved.design"), &id).is_some());
     assert_eq!(Vec::from_iter(Level::all().filter(is_won).map(Level::number)), [1, 2, 3, 4, 5, 6, 7, 8]);
+}
+
+#[test]
+fn a_released_brief_keeps_its_address_its_task_and_its_win() {
+    assert_eq!(BRIEFS.lines().count(), 20, "it must stay as released");
+    for row in BRIEFS.lines() {
+        let [hash, task, ref wins @ ..] = row.split(' ').collect::<Vec<_>>()[..] else { panic!("{row}") };
+        let address = Drafts::default().open(Asked::read(hash.split_once('?').expect(hash).1).expect(hash));
+        assert_eq!((&*address.hash(None), address.level.task().as_deref()), (hash, Some(task)));
+        assert_eq!(Level::of_task(task), Ok(address.level));
+        for link in wins {
+            let stated = (find("design").unwrap().open_link)(link).expect(task).stated_task().expect(task);
+            assert!(stated.id == task && stated.solved.is_some(), "{task}");
+        }
+    }
+}
+
+#[test]
+fn a_released_story_opens_whole_from_its_file_and_its_link() {
+    let story = Story::read(STORY_FILE, Lang::En).unwrap();
+    assert!(STORY_FILE.ends_with(&story.write()) && story.moments.len() == 2);
+    assert_eq!(Story::of_link(STORY_LINK, Lang::En), Ok(story));
+}
+
+#[test]
+fn a_released_course_keeps_its_briefs_its_story_and_its_instructions() {
+    let course = Syllabus::of_link(COURSE).unwrap();
+    let briefs = Vec::from_iter(course.briefs.iter().map(|it| [&*it.task, &it.wording.title, &it.wording.story]));
+    assert_eq!(
+        briefs,
+        [["brief-bank", "", ""], ["brief-13-8210-90-95-10-any-2200", "Taxi: 100%", "Be quick; 不要丢单。"]]
+    );
+    assert_eq!(Story::unpack(&course.own_stories[0], Lang::En), Story::read(STORY_FILE, Lang::En));
+    assert_eq!(course.instructions, "Hand in by Friday & sign it.\n周五截止。");
+    assert_eq!(format!("#/course?{}\n", course.query()), COURSE);
 }

@@ -16,6 +16,8 @@ mod at_e1105632;
 mod at_ecbe544f;
 #[rustfmt::skip]
 mod at_883e767d;
+#[rustfmt::skip]
+mod v0_1_5;
 
 const _: () = {
     use netsplit::checks::{Kind, Mark, Monitor, Signal, Verdict, Watch, sometimes};
