@@ -33,7 +33,7 @@ tables! {
     import_unread: "The browser could not read this file. Choose it again. Nothing was changed.",
         "浏览器无法读取这个文件，请重新选择。原有内容没有变动。";
     forget: "Forget all…", "全部清除……";
-    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, the story that you made, and your name in this browser? Files that you exported are not affected, but they hold no designs or drafts.",
+    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, the stories that you made, and your name in this browser? Files that you exported are not affected, but they hold no designs or drafts.",
         "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度、你自己编的故事和你的姓名吗？已导出的文件不受影响，但其中不含设计和草稿。";
     forget_yes: "Yes, forget everything", "确认清除";
     forget_no: "No, keep it", "取消";

@@ -10,7 +10,11 @@ super::tables! {
         "用任何一课中的片刻组成你自己的演示。停在某张卡片或运行中的任何一刻，打开右上角的菜单 ···，选择“加入我的故事”。";
     to_lessons: "Choose a lesson", "选择一课";
     story_title: "Title of the story", "故事的标题";
-    count: "Moments: {0} of at most {1}. They are kept in this browser only, so save the file too.", "已有 {0} 个片刻，最多 {1} 个。它们只保存在这个浏览器里，请同时保存文件。";
+    count: "Moments: {0} of at most {1}.", "已有 {0} 个片刻，最多 {1} 个。";
+    story_count: "Stories: {0} of at most {1}. They are kept in this browser only, so save their files too.", "已有 {0} 个故事，最多 {1} 个。它们只保存在这个浏览器里，请同时保存文件。";
+    moments: "Moments: {0}", "{0} 个片刻";
+    untitled: "Untitled", "未命名";
+    unsaved: "Not saved", "未能保存";
     present: "Present", "演示";
     present_here: "Present from here", "从这里演示";
     edit: "Edit", "编辑";
@@ -20,7 +24,14 @@ super::tables! {
     undo: "Undo", "撤销";
     moved: "“{0}” is now moment {1}.", "“{0}”现在是第 {1} 个片刻。";
     deleted: "“{0}” was deleted.", "已删除“{0}”。";
-    replaced: "Your earlier story was replaced. A button at the top brings it back.", "原来的故事已被替换，可以用页面顶部的按钮恢复。";
+    story_added: "“{0}” was added to your stories. {1}", "“{0}”已加入你的故事列表。{1}";
+    copy_added: "The copy was added to your stories.", "副本已加入你的故事列表。";
+    too_many_stories: "Nothing was added, since this browser keeps at most {0} stories. Save one as a file, delete it, and try again.",
+        "未能加入：这个浏览器最多保存 {0} 个故事。请先把一个故事保存为文件并删除，然后重试。";
+    delete_story: "Delete this story", "删除这个故事";
+    deleted_stories: "Deleted stories ({0})", "已删除的故事（{0}）";
+    deleted_note: "Once you have {0} stories with these, each new story removes one of these for good.", "连同这些故事满 {0} 个之后，每新增一个故事，就会彻底删除其中一个。";
+    delete_for_good: "Delete for good", "彻底删除";
     restore: "Bring back “{0}”", "恢复“{0}”";
     begin_new: "Begin a new story", "开始新的故事";
     save_file: "Save as a file", "保存为文件";
@@ -43,6 +54,8 @@ super::tables! {
     question: "Question", "问题";
     answer: "Answer", "答案";
     reason: "Reason", "理由";
+    add_to: "Story", "故事";
+    new_story: "A new story", "新的故事";
     add: "Add", "加入";
     save: "Save", "保存";
     added: "This is moment {0} of your story.", "已加入，这是故事的第 {0} 个片刻。";
@@ -62,7 +75,7 @@ super::tables! {
     // The file
     file_help: "# A story for Netsplit. Edit the words, or move whole moments, and open it again under “My story”.\n# A moment may have the lines Text (up to four), Question, Answer and Reason. Run takes a link from “Share”.\n",
         "# 这是 Netsplit 的故事文件。可以修改文字或调换整个片刻，再到“我的故事”中打开。\n# 每个片刻可以有 Text（正文，最多四行）、Question（问题）、Answer（答案）和 Reason（理由）。Run 可以填“分享”给出的链接。\n";
-    not_opened: "{0} was not opened, and your story is unchanged. {1}", "未能打开 {0}，你的故事保持不变。{1}";
+    not_opened: "{0} was not opened, and your stories are unchanged. {1}", "未能打开 {0}，你的故事保持不变。{1}";
     file_large: "A story's file has at most 2 MiB.", "故事文件最大为 2 MiB。";
     not_text: "It could not be read as text. Save it as plain text in UTF-8.", "无法把它当作文本读取。请保存为 UTF-8 编码的纯文本。";
     guessed: "The file is not UTF-8, and was read as {0}. Check its words.", "文件不是 UTF-8 编码，已按 {0} 读取，请核对文字。";

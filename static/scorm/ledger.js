@@ -25,6 +25,17 @@ const DELIVERED = 'delivered';
 /** A task that has not arrived must not be lost because an LMS changes the package's address. */
 const ANY_ACTIVITY = '*';
 
+/** In the place of a task's name, in a copy from before 0.1.6: that copy has been taken over. */
+const MIGRATED = 'migrated';
+
+/** A course's query without the teacher's own words, which may change between uploads of one piece of homework. */
+function withoutWords(/** @type {string} */ query) {
+  const pairs = query.split('&').filter((pair) => !/^(title|do|my|words)=/.test(pair));
+  return pairs.map((pair) => (pair.startsWith('b=') ? pair.replace(/:[^;]*/g, '') : pair)).join('&');
+}
+
+const prefixOf = (/** @type {string} */ query) => `netsplit.package.${hashed(query)}`;
+
 /** Whether a launch counts. A preview or a review may show none of the student's data. */
 export function hasCredit(/** @type {Lms} */ lms) {
   return lms.get('cmi.core.credit') !== 'no-credit' && !['browse', 'review'].includes(lms.get('cmi.core.lesson_mode'));
@@ -62,11 +73,11 @@ export class Ledger {
   /**
    * Reads the LMS, and merges the browser's copy.
    * @param {Lms} lms
-   * @param {{ query: string, tasks: string[] }} course
+   * @param {{ query: string, plainQuery?: string, tasks: string[] }} course `plainQuery` has the teacher's words unpacked.
    * @param {() => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>} storage It throws where the browser forbids storage.
    * @param {string} path Where the LMS serves the package.
    */
-  constructor(lms, { query, tasks }, storage, path = '') {
+  constructor(lms, { query, plainQuery = query, tasks }, storage, path = '') {
     // What follows this in Moodle counts the uploads.
     const [activity, revision] = path.split('/mod_scorm/');
     this.#activity = activity && hashed(activity);
@@ -75,7 +86,8 @@ export class Ledger {
     this.#tasks = tasks;
     this.#student = lms.get('cmi.core.student_id');
     this.#storage = storage;
-    this.#prefix = `netsplit.package.${hashed(query)}`;
+    this.#prefix = prefixOf(withoutWords(query));
+    for (const earlier of [plainQuery, plainQuery.replace(/\bdo=[^&]*&/, '')]) this.#migrate(prefixOf(earlier));
     const text = lms.get('cmi.suspend_data');
     this.solved = resumed(text);
     const [, hash, base, free] = LAYOUT.exec(text) ?? [];
@@ -259,13 +271,31 @@ export class Ledger {
   }
 
   /** Each task has a key of its own, so that two tabs cannot undo each other's writes. */
-  #key(/** @type {string} */ task) {
-    return `${this.#prefix}.${task}.${this.#student}`;
+  #key(/** @type {string} */ task, prefix = this.#prefix) {
+    return `${prefix}.${task}.${this.#student}`;
   }
 
-  #stored(/** @type {string} */ task) {
+  /** Takes over the copy that an earlier release keyed by the whole query. It stays, since that release's package may too. */
+  #migrate(/** @type {string} */ prefix) {
+    if (prefix === this.#prefix || this.#stored(MIGRATED, prefix)) return;
+    const tasks = this.#tasks.filter((task) => this.#stored(task, prefix) !== null);
+    if (tasks.length === 0) return;
     try {
-      return this.#storage().getItem(this.#key(task));
+      for (const name of [DELIVERED, ...tasks.map((task) => `${task}@`)]) {
+        const both = [this.#stored(name), this.#stored(name, prefix)].filter(Boolean).join(' ');
+        if (both) this.#storage().setItem(this.#key(name), both);
+      }
+      for (const task of tasks) this.#storage().setItem(this.#key(task), this.#stored(task) || (this.#stored(task, prefix) ?? ''));
+      this.#storage().setItem(this.#key(MIGRATED, prefix), '1');
+    } catch {
+      // The storage is full, so the copy is used where it is.
+      this.#prefix = prefix;
+    }
+  }
+
+  #stored(/** @type {string} */ task, prefix = this.#prefix) {
+    try {
+      return this.#storage().getItem(this.#key(task, prefix));
     } catch {
       return null;
     }

@@ -7,7 +7,7 @@ import { player, responsesIn, runsIn } from './moodle.mjs';
 const sourceOf = (file) => readFile(new URL(`../../static/scorm/${file}`, import.meta.url), 'utf8');
 const addressOf = (source) => `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`;
 const progress = addressOf(await sourceOf('progress.js'));
-const { responses, resumed, suspended } = await import(progress);
+const { hashed, responses, resumed, suspended } = await import(progress);
 const { Ledger } = await import(addressOf((await sourceOf('ledger.js')).replace('./progress.js', progress)));
 
 const TASKS = ['raft/a', 'raft/b', 'raft/c'];
@@ -56,6 +56,23 @@ export default {
     ledger.close(3_723_900);
     api.LMSFinish();
     assert.deepEqual(tracks, attempt({ 'cmi.core.lesson_status': 'incomplete', 'cmi.core.exit': 'suspend', 'cmi.core.session_time': '01:02:03' }));
+  },
+
+  "unsent work arrives after the teacher's words have changed"() {
+    const [tracks, storage] = [attempt(), browser()];
+    const tab = launch(tracks, storage, { course: { ...COURSE, query: 'b=brief-bank:A:B&do=Monday&l=raft&title=One&v=1' } });
+    tab.isOffline = true;
+    tab.solve('raft/a', SHORT['raft/a']);
+    launch(tracks, storage, { course: { ...COURSE, query: 'b=brief-bank::&my=2.a&words=2.b&l=raft&title=Two&v=1' } });
+    check(tracks, SHORT, ['raft/a']);
+  },
+
+  'unsent work that 0.1.5 keyed by those words arrives too, and does not outlast a reset'() {
+    const course = { ...COURSE, query: 'do=Monday&l=raft&title=One&v=1' };
+    const [tracks, storage] = [attempt(), browser([[`netsplit.package.${hashed(course.query)}.raft/a.s1`, SHORT['raft/a']]])];
+    launch(tracks, storage, { course }).ledger.delivered();
+    check(tracks, SHORT, ['raft/a']);
+    for (const nth of [1, 2]) assert.equal(launch(attempt(), storage, { course }).ledger.count, 0, `launch ${nth}`);
   },
 
   "a teacher's reset removes what the LMS had, but neither a preview nor a lost request does"() {

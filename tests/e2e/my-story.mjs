@@ -8,6 +8,8 @@ import { LAPTOP, PHONE } from './browser.mjs';
 const HALL = { width: 1280, height: 720, clock: true };
 const MARKUP = '<img src=x> & "so" on';
 const titles = (page) => page.$$eval('.my-story__moment [data-role=edit]', (all) => all.map((it) => it.ariaLabel.replace('Edit: ', '')));
+const stories = (page) => page.locator('.my-story__list b').allTextContents();
+const released = (file) => readFile(new URL(`../it/released/${file}`, import.meta.url), 'utf8');
 const openFile = (page, buffer) => page.locator('input[type=file]').setInputFiles({ name: 'week.txt', mimeType: 'text/plain', buffer });
 
 /** Adds the moment of a card, and returns the digest of its run. */
@@ -69,6 +71,37 @@ export default {
     assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => !key.endsWith('coached'))), []);
   },
 
+  async 'copies are added beside the stories of 0.1.5, a deletion is undone, and a refused write is reported'(visits) {
+    const teacher = await visits.visit({ ...LAPTOP, path: '#/story' });
+    const { page } = teacher;
+    await page.evaluate((stored) => Object.assign(localStorage, JSON.parse(stored)), await released('storage-0.1.5.json'));
+    const link = (await released('story-link-0.1.5.txt')).trim();
+    const copy = async () => {
+      await page.evaluate((hash) => (location.hash = hash), link);
+      await page.getByRole('button', { name: 'Edit a copy' }).click();
+      await page.getByText('The copy was added').waitFor();
+    };
+    await copy();
+    await copy();
+    await page.getByLabel('Title of the story').fill('Mine');
+    await page.getByRole('button', { name: /^Week 2/ }).click();
+    await page.getByRole('button', { name: 'Delete this story' }).click();
+    await page.reload();
+    await page.getByText('Deleted stories (1)').click();
+    assert.deepEqual(await findings(page), []);
+    await page.getByRole('button', { name: 'Bring back “Week 2”' }).click();
+    assert.deepEqual(await stories(page), ['Week 3: 重试', 'Week 2', 'Week 3: 重试', 'Mine']);
+    await page.evaluate(() => {
+      Storage.prototype.setItem = () => {
+        throw new Error('full');
+      };
+    });
+    await copy();
+    await page.getByRole('button', { name: /^Mine/ }).click();
+    assert.match(await page.getByRole('alert').innerText(), /refuses to keep/);
+    assert.equal(await page.getByText('Not saved').count(), 1);
+  },
+
   async 'its file opens in any encoding, a damaged one changes nothing, and a course has it without a task'(visits) {
     const teacher = await visits.visit({ ...PHONE, path: '#/story' });
     const { page } = teacher;
@@ -85,8 +118,7 @@ export default {
     await page.getByText('read as windows-1252').waitFor();
     await page.getByLabel('Delete: Réponse égarée').click();
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
-    await page.getByRole('button', { name: 'Bring back “丢失”' }).click();
-    await page.getByRole('button', { name: 'Bring back “Réponse égarée”' }).click();
+    assert.deepEqual(await stories(page), ['Lost', '丢失', 'Réponse égarée']);
     await page.getByRole('link', { name: 'Put it in a course' }).click();
     await page.getByText('Its tasks: 0.').waitFor();
     await page.getByRole('link', { name: 'Open the course' }).click();

@@ -41,6 +41,11 @@ pub fn get(key: &str) -> Option<String> {
     held.or_else(|| storage()?.get_item(&key).ok().flatten())
 }
 
+/// Whether the browser has refused the latest value of a key.
+pub(in crate::ui) fn is_unsaved(key: &str) -> bool {
+    Reflect::get(&global(), &full_key(key).into()).is_ok_and(|held| held.is_string())
+}
+
 /// Keeps a value. False when the browser refuses: it then lasts as long as the page.
 pub fn set(key: &str, value: &str) -> bool {
     let key = full_key(key);

@@ -1,20 +1,21 @@
 //! The dialog *Add to my story*. Part of the chunk `story`.
 
 use super::{LessonPage, Words};
-use crate::i18n::fill;
+use crate::i18n::{Lang, fill};
 use crate::session::LinkError;
 use crate::strings::values::link_error;
 use crate::strings::{PlayStrings, StoryStrings};
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::focus::focus_on;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::my_story::{LINES_MAX, Moment};
+use crate::ui::model::my_story::{LINES_MAX, Moment, Story};
 use crate::ui::model::route::MY_STORY;
 use crate::ui::site::moment_form::MomentForm;
-use crate::ui::site::my_story;
+use crate::ui::site::my_story::library;
 use crate::ui::widgets::dialog::Dialog;
 use kit::board::plain_text;
 use kit::session::Playable;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub(in crate::ui) type DrawAdding = fn(&LessonPage) -> Html;
@@ -69,17 +70,52 @@ struct Props {
     moment: Moment,
 }
 
+/// Adds a moment to the story in a slot, or to a new one. Returns the moment's number, and whether the browser saved it.
+fn add(moment: Moment, slot: Option<usize>, lang: Lang) -> Result<(usize, bool), String> {
+    let library = library();
+    // Another tab may have deleted the story.
+    let slot = slot.filter(|slot| !library.text(*slot).is_empty());
+    let slot = slot.map_or_else(|| library.add(&Story::default(), lang), Ok)?;
+    let mut story = library.story(slot, lang)?;
+    story.add(moment, lang)?;
+    library.save(slot, &story);
+    library.select(slot);
+    Ok((story.moments.len(), !library.is_unsaved(slot)))
+}
+
+fn story_chooser(slot: &UseStateHandle<Option<usize>>, lang: Lang) -> Html {
+    let strings = StoryStrings::of(lang);
+    let stories = library().stories(lang);
+    let set = slot.setter();
+    let onchange = move |event: Event| set.set(event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok());
+    html! {
+        if !stories.is_empty() {
+            <label class="field moment-story">
+                <span>{ strings.add_to }</span>
+                <select {onchange}>
+                    { for stories.iter().map(|it| html! { <option value={it.slot.to_string()} selected={**slot == Some(it.slot)}>{ &it.name }</option> }) }
+                    <option value="" selected={slot.is_none()}>{ strings.new_story }</option>
+                </select>
+            </label>
+        }
+    }
+}
+
 #[component]
 fn AddMoment(props: &Props) -> Html {
     let (lang, added) = (use_prefs().lang(), use_state(|| None::<(usize, bool)>));
     let (strings, set) = (StoryStrings::of(lang), added.setter());
     use_effect_with(added.is_some(), |_| focus_on("[data-role=added] button"));
-    let on_save = move |moment| {
-        let mut story = my_story::kept(lang)?;
-        story.add(moment, lang).map(|()| set.set(Some((story.moments.len(), my_story::keep(&story)))))
-    };
+    let slot = use_state(|| library().selected());
+    let chosen = *slot;
+    let on_save = move |moment| add(moment, chosen, lang).map(|it| set.set(Some(it)));
     let Some((number, is_kept)) = *added else {
-        return html! { <MomentForm moment={props.moment.clone()} is_kept=false on_save={Callback::from(on_save)} /> };
+        return html! {
+            <>
+                { story_chooser(&slot, lang) }
+                <MomentForm moment={props.moment.clone()} is_kept=false on_save={Callback::from(on_save)} />
+            </>
+        };
     };
     html! {
         <>

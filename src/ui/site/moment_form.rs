@@ -12,8 +12,15 @@ use yew::prelude::*;
 pub const STYLE: &str = include_str!("../../../static/my-story.css");
 
 thread_local! {
-    /// A moment, and what was typed for it but not saved. A slip of the pointer closes a dialog.
-    static UNSAVED: RefCell<Option<(Moment, Moment)>> = const { RefCell::new(None) };
+    /// Each moment, and what was typed for it but not saved. A slip of the pointer closes a dialog.
+    static UNSAVED: RefCell<Vec<(Moment, Moment)>> = const { RefCell::new(Vec::new()) };
+}
+
+fn set_unsaved(original: &Moment, typed: Option<Moment>) {
+    UNSAVED.with_borrow_mut(|all| {
+        all.retain(|it| it.0 != *original);
+        all.extend(typed.map(|typed| (original.clone(), typed)));
+    });
 }
 
 #[derive(PartialEq, Properties)]
@@ -29,7 +36,7 @@ pub struct Props {
 pub fn MomentForm(props: &Props) -> Html {
     let lang = use_prefs().lang();
     let (strings, original) = (StoryStrings::of(lang), props.moment.clone());
-    let unsaved = || UNSAVED.with_borrow(Clone::clone).filter(|it| it.0 == original);
+    let unsaved = || UNSAVED.with_borrow(|all| all.iter().find(|it| it.0 == original).cloned());
     let draft = use_state(|| unsaved().map_or_else(|| original.clone(), |it| it.1));
     let (error, has_question) = (use_state(|| None::<String>), *use_state(|| !draft.question.is_empty()));
     let changing = |change: fn(&mut Moment, String)| {
@@ -38,7 +45,7 @@ pub fn MomentForm(props: &Props) -> Html {
             let mut changed = (*draft).clone();
             // A text area has the same property.
             change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
-            UNSAVED.set(Some((original.clone(), changed.clone())));
+            set_unsaved(&original, Some(changed.clone()));
             draft.set(changed);
         })
     };
@@ -50,10 +57,11 @@ pub fn MomentForm(props: &Props) -> Html {
     };
     let submit = {
         let (draft, error, on_save) = ((*draft).clone(), error.setter(), props.on_save.clone());
+        let original = original.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
             let saved = draft.clone().checked(lang).and_then(|moment| on_save.emit(moment));
-            error.set(saved.map(|()| UNSAVED.set(None)).err());
+            error.set(saved.map(|()| set_unsaved(&original, None)).err());
         }
     };
     html! {

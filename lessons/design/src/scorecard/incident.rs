@@ -14,23 +14,25 @@ pub const CLOSES: Micros = Micros::from_s(24);
 pub const JUDGED: Micros = Micros::from_s(37);
 
 /// What a design is tested against. Most faults last long, since users with backoff would outwait a short one.
+///
+/// The numbers are the bits in the task id of a teacher's brief, so none may change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Incident {
-    Server,
-    Loss,
-    Provider,
-    Cache,
-    Database,
-    Deletion,
-    Zone,
-    Split,
-    Monitor,
-    Encore,
+    Server = 0,
+    Loss = 1,
+    Provider = 2,
+    Cache = 3,
+    Database = 4,
+    Deletion = 5,
+    Zone = 6,
+    Split = 7,
+    Monitor = 8,
+    Encore = 9,
     /// An ordinary day.
-    Calm,
-    Rush,
-    Cards,
-    Spares,
+    Calm = 10,
+    Rush = 11,
+    Cards = 12,
+    Spares = 13,
 }
 
 use Incident::*;

@@ -23,11 +23,23 @@ impl Drafts {
         self.0 = Vec::from_iter([&*own].into_iter().chain(others)).join(" ");
     }
 
-    /// Gives a solution to each won level that has no design. A SCORM package and a file of homework keep only the wins.
-    pub fn with_won(mut self, won: impl DoubleEndedIterator<Item = Level>) -> Self {
-        for level in won.rev() {
-            if self.all().all(|it| it.0 != level) {
-                self.0 = format!("{} {}", self.0, Address::of(level, level.solution()).query());
+    /// Adds a design after all others, unless it is among them.
+    pub fn push(&mut self, level: Level, choices: Choices) {
+        if self.all_of(level).all(|it| it != choices) {
+            self.0 = format!("{} {}", self.0, Address::of(level, choices).query());
+        }
+    }
+
+    pub fn all_of(&self, level: Level) -> impl Iterator<Item = Choices> {
+        self.all().filter(move |it| it.0 == level).map(|it| it.1)
+    }
+
+    /// Gives each won level that has no draft the design that won it, or a solution if that design is unknown. A SCORM
+    /// package and a file of homework keep only the wins.
+    pub fn with_won(mut self, won: &[Level], winner: impl Fn(Level) -> Option<Choices>) -> Self {
+        for &level in won.iter().rev() {
+            if self.all_of(level).next().is_none() {
+                self.push(level, winner(level).unwrap_or_else(|| level.solution()));
             }
         }
         self

@@ -119,8 +119,10 @@ fn the_next_level_keeps_its_own_design_only_if_that_is_newer() {
 }
 
 #[test]
-fn a_won_level_whose_design_was_not_kept_has_a_solution() {
-    let drafts = Drafts("level=1&servers=3".into()).with_won([1, 2, 3].map(level).into_iter());
+fn a_won_level_whose_design_was_not_kept_has_its_winner_or_else_a_solution() {
+    let winner = |won| (won < level(3)).then(|| design("servers=4"));
+    let drafts = Drafts("level=1&servers=3".into()).with_won(&[1, 2, 3].map(level), winner);
+    assert_eq!(drafts.of(level(2)), design("servers=4"));
     assert_eq!([1, 4].map(|it| drafts.of(level(it))), [design("servers=3"), level(3).solution()]);
 }
 

@@ -40,6 +40,7 @@ const NAMES: [(Field, &str); 9] = [
 /// A field, with the lines that continue it.
 struct Entry {
     line: usize,
+    indent: usize,
     field: Field,
     value: String,
 }
@@ -51,22 +52,36 @@ pub fn check_size(bytes: usize, lang: Lang) -> Result<(), String> {
     (bytes <= FILE_BYTES_MAX).then_some(()).ok_or_else(|| StoryStrings::of(lang).file_large.to_owned())
 }
 
-fn entries(text: &str, lang: Lang) -> Result<Vec<Entry>, Fault> {
+/// How to read a line such as `reason: …` that is indented below a sentence.
+#[derive(Copy, Clone, PartialEq)]
+enum Indented {
+    /// It continues the sentence, unless the name is spelt exactly as in a saved file.
+    Continues,
+    IsField,
+}
+
+fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, Fault> {
     let (mut all, mut can_continue) = (Vec::<Entry>::new(), false);
     for (line, raw) in (1..).zip(text.replace("\r\n", "\n").split(['\n', '\r'])) {
         let words = plain_line(raw);
-        if words.is_empty() || words == "#" || words.starts_with("# ") {
+        let indent = raw.chars().take_while(|it| it.is_whitespace()).count();
+        let is_sentence =
+            |it: &&Entry| matches!(it.field, Field::Text | Field::Question | Field::Answer | Field::Reason);
+        let is_in_sentence = can_continue
+            && indented == Indented::Continues
+            && all.last().filter(is_sentence).is_some_and(|last| indent > last.indent);
+        if words.is_empty() || !is_in_sentence && (words == "#" || words.starts_with("# ")) {
             can_continue = false;
             continue;
         }
         let (name, value) = words.split_once([':', '：']).map_or(("", ""), |(name, value)| (name.trim(), value.trim()));
-        let field = NAMES.iter().find(|it| it.1.eq_ignore_ascii_case(name));
+        let field = NAMES.iter().find(|it| it.1 == name || !is_in_sentence && it.1.eq_ignore_ascii_case(name));
         // A misspelt name, or one without its colon, must not become a part of the line before.
         let looks_named = !name.is_empty() && !name.contains(' ') && !value.starts_with("//")
             || NAMES.iter().any(|it| words.split(' ').next() == Some(it.1));
-        let continues = can_continue && (!looks_named || raw.starts_with(char::is_whitespace));
+        let continues = can_continue && (!looks_named || indent > 0);
         match (field, all.last_mut()) {
-            (Some(&(field, _)), _) => all.push(Entry { line, field, value: value.to_owned() }),
+            (Some(&(field, _)), _) => all.push(Entry { line, indent, field, value: value.to_owned() }),
             (None, Some(last))
                 if continues && (last.field != Field::Run || words.bytes().all(|it| it.is_ascii_graphic())) =>
             {
@@ -135,12 +150,15 @@ impl Story {
     /// The error names its line.
     pub fn read(text: &str, lang: Lang) -> Result<Self, String> {
         check_size(text.len(), lang)?;
-        Self::parse(text, lang).map_err(|(line, why)| fill(StoryStrings::of(lang).at_line, &[&line.to_string(), &why]))
+        // A moment that is incomplete without its indented lines shows that they are fields.
+        let story = Self::parse(text, Indented::Continues, lang);
+        let story = story.or_else(|fault| Self::parse(text, Indented::IsField, lang).map_err(|_| fault));
+        story.map_err(|(line, why)| fill(StoryStrings::of(lang).at_line, &[&line.to_string(), &why]))
     }
 
-    fn parse(text: &str, lang: Lang) -> Result<Self, Fault> {
+    fn parse(text: &str, indented: Indented, lang: Lang) -> Result<Self, Fault> {
         let (mut story, strings) = (Self::default(), StoryStrings::of(lang));
-        for block in entries(text, lang)?.chunk_by(|_, next| next.field != Field::Moment) {
+        for block in entries(text, indented, lang)?.chunk_by(|_, next| next.field != Field::Moment) {
             let (first, mut moment, mut seen) = (&block[0], Moment::default(), [false; NAMES.len()]);
             for entry in block {
                 let is_repeated = core::mem::replace(&mut seen[entry.field as usize], true);

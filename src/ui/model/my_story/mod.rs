@@ -1,6 +1,7 @@
 //! *My story*: moments of runs, each with a teacher's words.
 
 mod file;
+pub mod library;
 mod position;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

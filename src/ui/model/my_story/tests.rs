@@ -44,6 +44,9 @@ fn a_file_opens_as_people_save_and_type_it() {
         ("Format: 1", "\u{feff}# My notes"),
         ("Question: ", "QUESTION ："),
         ("Answer: ", "Answer:\n"),
+        ("Answer: Yes\nReason", "  Answer: Yes\n    Reason"),
+        ("Answer: Yes\nReason", "  answer: Yes\n  reason"),
+        ("Run: # it", "Run:\n # it"),
         ("has a key", "has\na key"),
         ("客户端", "客户\n端"),
         ("Week 3:", "Week\n  3:"),
@@ -52,6 +55,13 @@ fn a_file_opens_as_people_save_and_type_it() {
         assert!(file.contains(clean));
         assert_eq!(Story::read(&file.replace(clean, typed), Lang::En).as_ref(), Ok(&story), "{typed:?}");
     }
+}
+
+#[test]
+fn a_continued_sentence_may_begin_like_a_field() {
+    let typed = file().replace("Yes\nReason: It", "Yes, for one\n  reason: it");
+    let moment = &Story::read(&typed, Lang::En).unwrap().moments[0];
+    assert_eq!((&*moment.answer, &*moment.reason), ("Yes, for one reason: it has a key.", ""));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::i18n::{Lang, Text};
 use crate::strings::LabStrings;
 use crate::ui::model::my_story::Story;
 use crate::ui::model::route::MY_STORY;
-use crate::ui::site::my_story;
+use crate::ui::site::my_story::library;
 use yew::prelude::*;
 
 fn added(syllabus: &Syllabus, story: &Story) -> Result<Syllabus, Text> {
@@ -24,8 +24,13 @@ pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Htm
         without.own_stories.retain(|it| it != packed);
         choice(packed, true, Ok(without), Story::unpack(packed, lang).map_or_else(|why| why, |it| it.name().to_owned()))
     });
-    let kept = my_story::kept(lang).ok().filter(|it| !it.moments.is_empty()).and_then(|story| {
-        let packed = Some(story.packed().unwrap_or_default()).filter(|it| !syllabus.own_stories.contains(it))?;
+    let library = library();
+    let mut offered = syllabus.own_stories.clone();
+    let kept = library.stories(lang).into_iter().filter(|it| it.moments > 0).filter_map(|summary| {
+        let story = library.story(summary.slot, lang).ok()?;
+        let packed =
+            Some(story.packed().unwrap_or_else(|| summary.slot.to_string())).filter(|it| !offered.contains(it))?;
+        offered.push(packed.clone());
         Some(choice(&packed, false, added(syllabus, &story), format!("{} · {}", story.name(), lab.teach_story_kept)))
     });
     let pasted = link_field(syllabus, set, lang, move |syllabus, link| {

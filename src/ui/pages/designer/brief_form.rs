@@ -5,17 +5,19 @@ use super::progress::is_won;
 use super::words;
 use super::work::{News, Order};
 use crate::homework::briefs::{STORY_CHARS_MAX, SetBrief, TITLE_CHARS_MAX, Wording};
+use crate::homework::query::{decoded, encoded, value};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, Text, say};
 use crate::lessons::design::scorecard::{Brief, Incident, Level};
 use crate::strings::Strings;
-use crate::ui::browser::{classroom_url, site_url};
+use crate::ui::browser::{classroom_url, site_url, storage};
 use crate::ui::model::design::asked::with_wording;
 use crate::ui::site::share::CopyField;
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use xxhash_rust::xxh64::xxh64;
 use yew::prelude::*;
 
 /// The search for a winner waits so long for further typing.
@@ -48,6 +50,22 @@ impl Draft {
         let brief = level.brief().or_else(|| Level::briefs().next()?.brief());
         let pairs = brief.into_iter().flat_map(Brief::pairs);
         Self { wording: wording_of(level), terms: pairs.map(|(key, word)| (key, word.replace("any", ""))).collect() }
+    }
+
+    /// All fields as a query, whether or not they make a brief.
+    fn write(&self) -> String {
+        let texts = [("title", &self.wording.title), ("story", &self.wording.story)];
+        let fields = self.terms.iter().map(|(key, word)| (*key, word)).chain(texts);
+        fields.map(|(key, text)| format!("{key}={}&", encoded(text))).collect()
+    }
+
+    /// The same fields with the values that [`Self::write`] gave.
+    fn read(&self, query: &str) -> Self {
+        let field = |key| value(query, key).and_then(decoded).unwrap_or_default();
+        Self {
+            wording: Wording { title: field("title"), story: field("story") },
+            terms: self.terms.iter().map(|(key, _)| (*key, field(key))).collect(),
+        }
     }
 
     fn get(&self, key: &str) -> &str {
@@ -85,11 +103,25 @@ pub struct Props {
 
 #[component]
 pub fn BriefForm(&Props { from, lang }: &Props) -> Html {
-    let draft = use_state(|| Draft::of(from));
+    let (draft, is_saved) = use_draft(from);
+    let first = use_memo((), |()| (*draft).clone());
+    let reset = draft.setter();
     let level = draft.level(lang);
     let proof = use_proof(level.clone().ok());
     html! {
         <div class="brief-form">
+            if !is_saved {
+                <p class="notice notice--bad" role="alert">{ lang.pick(
+                    "This browser refuses to keep what you type. Copy the brief’s link before you leave.",
+                    "这个浏览器拒绝保存你输入的内容。离开之前，请复制委托的链接。",
+                ) }</p>
+            }
+            if *first == *draft && *first != Draft::of(from) {
+                <p class="quiet">
+                    { lang.pick("This is what you typed here last time. ", "这是你上次在这里输入的内容。") }
+                    <button type="button" class="btn btn--link" onclick={move |_| reset.set(Draft::of(from))}>{ lang.pick("Discard it", "丢弃") }</button>
+                </p>
+            }
             { texts(&draft, lang) }
             <fieldset>
                 <legend>{ lang.pick("Incidents", "事故") }</legend>
@@ -106,6 +138,18 @@ pub fn BriefForm(&Props { from, lang }: &Props) -> Html {
             <div class="fields">{ level.ok().map(|level| links(level, &draft.wording, lang)) }</div>
         </div>
     }
+}
+
+/// What is typed, and whether the browser has saved it. It comes back when the form is opened from the same brief.
+#[hook]
+fn use_draft(from: Level) -> (UseStateHandle<Draft>, bool) {
+    let start = use_memo((), |()| Draft::of(from));
+    let key = format!("drafts.brief.{}", xxh64(start.write().as_bytes(), 0));
+    let stored = storage::get(&key);
+    let draft = use_state(|| stored.as_ref().map_or_else(|| (*start).clone(), |query| start.read(query)));
+    let is_untouched = stored.is_none() && *draft == *start;
+    let is_saved = use_memo(draft.write(), |query| is_untouched || storage::set(&key, query));
+    (draft, *is_saved)
 }
 
 /// Whether a design is known to win a brief.

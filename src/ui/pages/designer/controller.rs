@@ -3,7 +3,7 @@
 use super::address::{query, replace_address};
 use super::judging::Judging;
 use super::kept;
-use super::progress::{drafts, keep_draft, winner};
+use super::progress::{drafts, keep_draft, own_designs, winner};
 use super::search::Search;
 use super::watch::Watched;
 use super::work::News;
@@ -235,7 +235,8 @@ impl Controller {
         let Ok(address) = asked.map(|asked| drafts.open(asked)) else { return };
         let was_watched = self.watched.take().map(|watched| watched.incident);
         if Address::of(address.level, address.choices) != self.editor.design() {
-            let own = [drafts.of(address.level), drafts.carried_into(address.level)];
+            let mut own = own_designs(address.level);
+            own.extend([drafts.of(address.level), drafts.carried_into(address.level)]);
             let is_own = own.contains(&address.choices) || winner(address.level) == Some(address.choices);
             self.editor = Editor::new(address, is_own);
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
@@ -273,7 +274,7 @@ impl Controller {
             return;
         }
         if self.editor.is_own() {
-            self.is_unkept |= !keep_draft(self.editor.level, self.editor.choices);
+            self.is_unkept |= !keep_draft(self.editor.level, before, self.editor.choices);
         }
         kept::keep_undo(&self.editor);
         (self.has_hint, self.search) = (false, Search::Idle);

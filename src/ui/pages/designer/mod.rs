@@ -11,6 +11,7 @@ mod icons;
 mod intro;
 mod judging;
 mod kept;
+mod other_designs;
 mod outcome;
 mod progress;
 mod rules;

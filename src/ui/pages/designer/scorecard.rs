@@ -1,6 +1,7 @@
 //! The scorecard: a row for each incident, why the open one failed, and the way on.
 
 use super::controller::{Controller, Msg};
+use super::other_designs::other_designs;
 use super::progress::drafts;
 use super::rules::{figure, rules};
 use super::{icons, words};
@@ -77,6 +78,7 @@ impl Controller {
                 </div>
                 <div class="scorecard__body">
                     { self.warnings(ctx) }
+                    { other_designs(editor.design(), lang) }
                     { self.outcome(ctx) }
                     <p class="scorecard__failed" data-role="failed">{ self.failures(lang) }</p>
                     if editor.level == Level::OPEN { { self.search_panel(ctx) } }

@@ -6,14 +6,17 @@ use crate::ui::browser::chunks::CLASS_CHUNK;
 use crate::ui::browser::download;
 use crate::ui::model::my_story::{Story, check_size};
 use crate::ui::pages::class::CLASS_SLOT;
-use crate::ui::site::my_story;
+use crate::ui::site::my_story::library;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-pub fn save(lang: Lang) {
+pub fn save(slot: usize, lang: Lang) {
     // The byte order mark makes old editors keep UTF-8.
-    download::save("netsplit-story.txt", &["\u{feff}", StoryStrings::of(lang).file_help, &my_story::text()].concat());
+    download::save(
+        "netsplit-story.txt",
+        &["\u{feff}", StoryStrings::of(lang).file_help, &library().text(slot)].concat(),
+    );
 }
 
 /// The story, and a remark if the file's encoding had to be guessed.

@@ -1,10 +1,12 @@
 //! The page *My story*: its editor, and the presentation of a story. It is a chunk of its own.
 
+mod change;
 mod editor;
 mod files;
 mod moment_row;
 mod presenting;
 mod runs;
+mod story_list;
 
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::sheet::Sheet;

@@ -1,6 +1,6 @@
 //! One moment in the editor's list: its picture, its words and its buttons.
 
-use super::editor::Change;
+use super::change::Change;
 use super::runs::replay;
 use crate::i18n::Lang;
 use crate::lessons::{abouts, position};

@@ -1,7 +1,7 @@
 //! From a story's address to its presentation.
 //!
-//! `s=` has the story itself, and `n=` the number of one in the `course=` that follows. With neither, it is the story that the
-//! browser keeps. `at=` is the number of the moment.
+//! `s=` has the story itself, and `n=` the number of one in the `course=` that follows. With neither, it is the story that is
+//! selected in the editor. `at=` is the number of the moment.
 
 use super::runs::replay;
 use crate::homework::syllabus::Syllabus;
@@ -17,7 +17,7 @@ use crate::ui::lesson_page::own_story::Presentation;
 use crate::ui::model::my_story::{Position, Story};
 use crate::ui::model::route::{LessonRoute, MY_STORY, asked};
 use crate::ui::model::run::{OpenedRun, cell};
-use crate::ui::site::my_story;
+use crate::ui::site::my_story::library;
 use crate::ui::site::shell::Shell;
 use kit::session::Playable;
 use std::rc::{Rc, Weak};
@@ -47,7 +47,7 @@ impl Source {
 
     fn story(&self, lang: Lang) -> Result<Story, String> {
         match self {
-            Self::Browser => my_story::kept(lang),
+            Self::Browser => library().story(library().selected().unwrap_or_default(), lang),
             Self::Link(packed) => Story::unpack(packed, lang),
             Self::Course { number, query } => {
                 let stories = Syllabus::read(query).unwrap_or_default().own_stories;
@@ -128,7 +128,7 @@ async fn prepare<T>(
         position: Position::numbered(at, &story).into(),
         is_own: matches!(*source, Source::Browser),
         exit: source.exit(),
-        on_copy: matches!(*source, Source::Link(_)).then(|| Callback::from(move |_| edit_copy(&copy))),
+        on_copy: matches!(*source, Source::Link(_)).then(|| Callback::from(move |_| edit_copy(&copy, lang))),
         on_turn: Callback::from(move |at| site_url::replace(&source.address(at))),
         story,
         runs,
@@ -136,12 +136,7 @@ async fn prepare<T>(
     Ok(html! { <LessonPage {route} opened={OpenedRun(cell(first))} {host} /> })
 }
 
-fn edit_copy(story: &Story) {
-    let replaces = my_story::set_aside(story);
-    let news = match my_story::keep(story) {
-        false => "?copy=unkept",
-        true if replaces => "?copy=replaced",
-        true => "",
-    };
-    site_url::go_to(&[MY_STORY, news].concat());
+fn edit_copy(story: &Story, lang: Lang) {
+    let result = if library().add(story, lang).is_ok() { "added" } else { "full" };
+    site_url::go_to(&format!("{MY_STORY}?copy={result}"));
 }

@@ -3,8 +3,6 @@
 use crate::ui::browser::storage;
 use workshop::Assignment;
 
-/// So many earlier drafts of each assignment are kept.
-const EARLIER_MAX: usize = 10;
 /// No program holds this.
 const BETWEEN: &str = "\0";
 
@@ -40,13 +38,13 @@ impl Draft {
 
     pub fn edit(&mut self, source: String) {
         let key = key("draft", self.assignment.id);
-        match storage::get(&key) {
-            // Another tab has written it.
-            Some(other) if other != self.source => self.is_kept = self.set_aside(&other),
-            Some(_) => self.is_kept = true,
-            None => storage::ask_to_persist(),
+        let stored = storage::get(&key);
+        if stored.is_none() {
+            storage::ask_to_persist();
         }
-        self.is_kept &= storage::set(&key, &source);
+        // What another tab has written is overwritten only once it is among the earlier drafts.
+        let of_other_tab = stored.filter(|stored| *stored != self.source);
+        self.is_kept = of_other_tab.is_none_or(|other| self.set_aside(&other)) && storage::set(&key, &source);
         self.source = source;
     }
 
@@ -73,7 +71,6 @@ impl Draft {
         let mut all = self.earlier();
         all.retain(|earlier| earlier != source);
         all.insert(0, source.replace(BETWEEN, ""));
-        all.truncate(EARLIER_MAX);
         storage::set(&key("earlier", self.assignment.id), &all.join(BETWEEN))
     }
 }

@@ -74,11 +74,11 @@ impl<P: Protocol, M: Clone> Clone for Checklist<P, M> {
     }
 }
 
-/// Only a search hashes monitors, and the page searches for no task. So it is spared that code.
+/// Only a search hashes monitors, and the site searches for no task. The assertion keeps this code out of its download.
 impl<P: Protocol, M: Hash> Hash for Checklist<P, M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if cfg!(target_arch = "wasm32") {
-            return;
+        if cfg!(feature = "split") {
+            unreachable!("the site's build cannot search for a task");
         }
         self.memory.hash(hasher);
         self.grader.history.hash(hasher);
