@@ -14,7 +14,8 @@
 //! `run`: `engine`, `lesson`, `seed`, `params`, `digest`, `step`, `now_us`, `at_limit`, `inputs`,
 //! `limit` (`steps`, `work`, or null),
 //! `held`, `properties[]` of `id`, `kind` (`always`, `sometimes`, `eventually`), `verdict`
-//! (`holding`, `pending`, `violated`, `witnessed`), and for the last two `step`, `at_us`, `why`;
+//! (`holding`, `pending`, `violated`, `witnessed`), and for the last two `step`, `at_us`, `why`,
+//! and for `holding` an `exception` if something went wrong that the claim does not cover;
 //! `tasks[]` of `id`, `fits`, `solved`; `link` (null when the run is too long for one). With
 //! `--trace` also `trace[]` of `id`, `step`, `at_us`, `node` (from 1, or null), `kind`, `words`,
 //! `cause`, `message` (the number by which scripts name it; null unless one is sent, received or lost), `note` and
@@ -52,7 +53,8 @@
 //! `monitor`, `encore`), `passed`, `reason` (null, `SplitBrain`, `Deleted`, `NotCopied`, `ChargedTwice`, `NotCharged`,
 //! `Storm`, `DeadServer`, `NoHealthyServer`, `LostMessage`, `SlowProvider`, `NoCache`, `DatabaseBusy`, `NoDatabase`,
 //! `WaitsForStandby`, `TooSlow`), `why`, `pages_percent`, `orders_percent`, `lost`, `charged_twice`, `order_ms` (the
-//! median), `digest`, `link` (of its run in the lesson), `page` (of that run beside the design).
+//! median), `failed_but_charged`, `causes[]` of `target` (the field that missed it), `reason` and `why`,
+//! `digest`, `link` (of its run in the lesson), `page` (of that run beside the design).
 //!
 //! `check`: `engine`, `language` (the version of Python and its prelude), `assignment`, `from`, `to`, `runs`, `held`,
 //! `stopped`, `words` (the verdict), `properties[]` of `id`, `claim`, `verdict` (`holding`, `violated`, or `unknown`
@@ -92,6 +94,7 @@ use crate::session::{
     EventKind, EventRow, Operation, Outcome, Param, ParamKind, Params, PropertyView, Rule, Session, Stage,
 };
 use crate::sim::MessageId;
+use kit::session::Playable;
 use serde_json::{Map, Value, json};
 
 pub(super) fn stage_name(stage: Stage) -> &'static str {
@@ -154,7 +157,7 @@ pub(super) fn params(specs: &[Param], params: &Params) -> Value {
     Value::Object(specs.iter().map(pair).collect::<Map<_, _>>())
 }
 
-pub(super) fn property(view: &PropertyView) -> Value {
+pub(super) fn property(session: &dyn Session, view: &PropertyView) -> Value {
     let mut value = json!({ "id": view.id, "kind": kind_name(view.kind) });
     let (verdict, mark) = match &view.verdict {
         Verdict::Pending => ("pending", None),
@@ -164,6 +167,9 @@ pub(super) fn property(view: &PropertyView) -> Value {
         Verdict::Witnessed(mark, why) => ("witnessed", Some((mark, why))),
     };
     value["verdict"] = verdict.into();
+    if let Some(exception) = session.exception(view.id) {
+        value["exception"] = exception.get(lang()).into();
+    }
     if let Some((mark, why)) = mark {
         value["step"] = mark.step.into();
         value["at_us"] = mark.at.0.into();

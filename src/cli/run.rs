@@ -18,6 +18,7 @@ use crate::session::{self, Advance, Moment, Operation, PropertyView, Session};
 use crate::sim::{ENGINE_VERSION, MessageId, Micros, RecordId, digest_hex};
 use crate::strings::MoreStrings;
 use crate::strings::values;
+use kit::session::Playable;
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -152,7 +153,7 @@ fn report(session: &dyn Session, args: &RunArgs, output: &mut Output) -> Result<
         output.line(&line)?;
     }
     for view in session.properties() {
-        let line = property_line(&view, output);
+        let line = property_line(session, &view, output);
         output.line(&line)?;
     }
     let verdict = args.history.then(|| linear::linearity(session)).flatten();
@@ -240,14 +241,18 @@ pub(super) fn property_head(verdict: &'static str, colour: Colour, kind: Kind, o
     format!("{verdict}  {}", padded(kind, 10))
 }
 
-fn property_line(view: &PropertyView, output: &Output) -> String {
+fn property_line(session: &dyn Session, view: &PropertyView, output: &Output) -> String {
     let told = |mark: &crate::checks::Mark, why: &Text| {
         let (at, step, why) = (print_span(mark.at), mark.step, why.get(lang()));
         say!("at {at}, step {step}: {why}", "于 {at}，第 {step} 步：{why}")
     };
     let (name, colour, rest) = match &view.verdict {
         Verdict::Pending => ("pending", Colour::Dim, String::new()),
-        Verdict::Holding => ("holding", Colour::Good, String::new()),
+        Verdict::Holding => (
+            "holding",
+            Colour::Good,
+            session.exception(view.id).map(|it| it.get(lang()).to_owned()).unwrap_or_default(),
+        ),
         Verdict::Violated(mark, why) => ("violated", Colour::Bad, told(mark, why)),
         Verdict::Witnessed(mark, why) => ("witnessed", Colour::Good, told(mark, why)),
         Verdict::Unclaimed(mark, why) => {
@@ -281,7 +286,7 @@ fn report_json(session: &dyn Session, args: &RunArgs) -> Value {
         "limit": Limit::of(&status).map(Limit::name),
         "inputs": session.script().0.len(),
         "held": !properties.iter().any(violated),
-        "properties": properties.iter().map(json::property).collect::<Vec<_>>(),
+        "properties": properties.iter().map(|view| json::property(session, view)).collect::<Vec<_>>(),
         "tasks": session.tasks().into_iter().map(task).collect::<Vec<_>>(),
         "link": session.link().ok().map(|link| page_link(id, &link)),
     });

@@ -14,7 +14,7 @@ use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::protocols::register::Key;
-use engine::sim::{Input, Micros, NodeFault, NodeId, Random, What};
+use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{Setting, flight_scan, given, inputs, noted, remember, wiped};
@@ -47,10 +47,7 @@ impl Claims for This {
                 remember(no_lost_add),
             )
             .unless(remember(only_copy_wiped))
-            .regardless(remember(|ledger, world, records| {
-                only_copy_wiped(ledger, world, records)
-                    .map(|_| Text::new("No replica has that update any more.", "已没有副本保存那次更新。"))
-            })),
+            .regardless(remember(lost_for_good)),
             Watch::always(
                 "never-over",
                 Text::new("Nothing counts twice", "不会重复计数"),
@@ -223,6 +220,19 @@ fn only_copy_wiped(ledger: &mut Ledger, world: &World, records: &[Record]) -> Op
         "the only disk with a confirmed update was wiped.",
         "唯一保存着某次已确认更新的磁盘被清空了。",
     ))
+}
+
+/// Remembers the messages between replicas that were on their way at the last wipe: one may still bring the update.
+fn lost_for_good((ledger, awaited): &mut (Ledger, Vec<MessageId>), world: &World, records: &[Record]) -> Option<Text> {
+    only_copy_wiped(ledger, world, records)?;
+    let flights = world.in_flight();
+    if is_wipe(records) {
+        let gossip = flights.iter().filter(|(_, it)| it.from.max(it.to).0 < world.protocol().replicas);
+        *awaited = gossip.map(|(id, _)| *id).collect();
+    }
+    awaited.retain(|id| flights.get(id).is_some());
+    (awaited.is_empty() && !surviving(world).covers(ledger.confirmed))
+        .then(|| Text::new("No replica has that update any more.", "已没有副本保存那次更新。"))
 }
 
 fn never_over(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<Text> {

@@ -51,9 +51,19 @@ pub fn has_majority(world: &ShopWorld) -> bool {
     })
 }
 
-/// The orders that the acting primary has.
+/// The orders that the acting primary has. Raft's last leader may have lost its disk. Until the next one is elected, the
+/// other copies count instead.
 pub fn kept(world: &ShopWorld) -> Orders {
-    table_to_be(disk(world, acting_primary(world)))
+    let primary = acting_primary(world);
+    let mut orders = table_to_be(disk(world, primary));
+    let term = |id| disk(world, id).raft.current_term;
+    let leads = || serves(world, primary) && databases(world).all(|id| term(id) <= term(primary));
+    if world.protocol().design.has_raft() && world.last_data_loss().is_some() && !leads() {
+        for id in databases(world) {
+            table_to_be(disk(world, id)).iter().for_each(|order| _ = orders.insert(order));
+        }
+    }
+    orders
 }
 
 /// The database whose table counts: the standby, once it knows that it is promoted, or Raft's latest leader.

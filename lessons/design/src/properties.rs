@@ -2,7 +2,7 @@
 
 use crate::DesignLesson as This;
 use crate::books::{self, ShopWorld};
-use crate::protocol::{Design, Node, Note, Orders, PRIMARY, Payment, STANDBY, Shop, Standby, is_order};
+use crate::protocol::{Design, Node, Note, Orders, PRIMARY, Payment, STANDBY, Shop, Standby, is_order, table_to_be};
 use crate::setup::{BROKEN, DRIFT_MAX_PPM, PARAMS};
 use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::i18n::{Text, text};
@@ -93,7 +93,13 @@ impl Monitor<Shop> for LostOrder {
         if self.is_excused || !(is_new || is_replaced || data_loss(world, records).is_some()) {
             return Signal::Quiet;
         }
-        let lost = self.confirmed.without(&books::kept(world));
+        // Databases that have forgotten their terms can elect a leader whose term is not the highest.
+        let elected = told(records, |id, note| matches!(note, Note::Elected { .. }).then_some(id));
+        let kept = match elected.filter(|_| world.last_data_loss().is_some()) {
+            Some(leader) => table_to_be(books::disk(world, leader)),
+            None => books::kept(world),
+        };
+        let lost = self.confirmed.without(&kept);
         lost.iter().next().map_or(Signal::Quiet, |order| {
             Signal::Hit(text!(
                 "order {order} was confirmed, and the primary lacks it",

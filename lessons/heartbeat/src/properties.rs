@@ -11,7 +11,7 @@ use super::HeartbeatLesson as This;
 use super::HeartbeatLesson;
 use super::setup::BROKEN;
 use crate::protocol::{Distribution, Heartbeat, Member, Node, Note, Status, Watched};
-use claims::{Calm, Each, InTime, MoreTime, NoOrderInDoubt, aftermath, delays, seconds, silence_max};
+use claims::{Calm, Each, InTime, MoreTime, NoOrderInDoubt, TooLong, aftermath, delays, seconds, silence_max};
 use core::cell::Cell;
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random};
@@ -148,7 +148,7 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
             in_time(heartbeat),
             Each::new(InTime::default()),
         )
-        .unless(Each::new(MoreTime::default())),
+        .unless(Each::new(MoreTime::default())).regardless(Each::new(TooLong::default())),
         Watch::always(
             "no-order-in-doubt",
             Text::new("No orders in doubt", "有疑不下命令"),

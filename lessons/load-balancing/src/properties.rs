@@ -96,7 +96,7 @@ fn of_policies(window: u32) -> Vec<Watch<Balancing>> {
         Watch::always("ejected-unused", Text::new("Removed servers get nothing", "移出的服务器不接收请求"), Text::new(
             "A drained server gets no request. Outside panic mode, neither does a server that is marked down or ejected.",
             "排空的服务器不接收请求；除恐慌模式外，下线或被摘除的服务器也不接收请求。",
-        ), sometimes(routing::ejected_unused)).unless(broken(routing::forgot)),
+        ), sometimes(routing::ejected_unused)).unless(broken(routing::forgot)).regardless(remember(routing::drain_forgotten)),
         Watch::always("fair", Text::new("Round robin is exact", "轮询严格按权重分配"), Text::new(
             "With unchanged candidates and no slow start, round robin gives a server of weight w exactly w requests in every round.",
             "候选服务器不变且没有慢启动时，轮询每轮恰好给权重为 w 的服务器 w 个请求。",
@@ -162,7 +162,7 @@ fn of_checks() -> [Watch<Balancing>; 8] {
             ),
             remember(routing::errors_bounded),
         )
-        .unless(broken(routing::forgot_or_pardoned)),
+        .unless(broken(routing::forgot_or_pardoned)).regardless(remember(routing::ejection_cut_short)),
         Watch::always(
             "no-flood",
             Text::new("A returning server is spared", "恢复的服务器不被压垮"),

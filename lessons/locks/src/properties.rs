@@ -97,7 +97,7 @@ fn safety() -> Vec<Watch<Locks>> {
         Watch::always("no-lost-update", Text::new("No lost update", "更新不丢失"), Text::new(
             "Every accepted write raises the value by one.",
             "每次被接受的写入都使数值加一。",
-        ), remember(missing_update)),
+        ), remember(missing_update)).regardless(remember(monitors::counts_again)),
         Watch::always("one-holder", Text::new("One holder, rising tokens", "持有者唯一，令牌递增"), Text::new(
             "The service records at most one holder. Its tokens rise, even across a crash.",
             "锁服务至多记录一个持有者。即使发生崩溃，令牌也严格递增。",

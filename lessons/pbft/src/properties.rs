@@ -8,11 +8,11 @@ use crate::setup::BROKEN;
 use engine::checks::{Kind, Watch};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
-use engine::i18n::{Text, text};
+use engine::i18n::{Text, say, text};
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{PropertyRow, answers, ask, data_loss, given, property, remember, settles};
+use kit::{PropertyRow, add_once, answers, ask, both, data_loss, given, property, remember, settles, strung};
 
 #[rustfmt::skip]
 const AGREEMENT: PropertyRow = ("agreement", Kind::Always, Text::new("Honest replicas agree", "诚实的副本保持一致"), Text::new(
@@ -40,7 +40,7 @@ impl Claims for This {
         });
         let has_result = |world: &World<Pbft>| client(world).is_some_and(|it| it.result.is_some());
         vec![
-            property(AGREEMENT, agreement).unless(remember(too_many)).regardless(remember(disagreement)),
+            property(AGREEMENT, agreement).unless(remember(too_many)).regardless(remember(disagreement_regardless)),
             property(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
                 .unless(remember(too_many)),
         ]
@@ -128,6 +128,19 @@ pub fn disagreement(faulty: &mut Faulty, world: &World<Pbft>, step: Step) -> Opt
     faulty.disagreement(world, step)
 }
 
+/// Here a replica that only lost data is honest. Remembers what honest replicas executed, since their disks may not.
+fn disagreement_regardless((liars, done): &mut (Faulty, Vec<Value>), world: &World<Pbft>, step: Step) -> Option<Text> {
+    for id in step.iter().filter_map(|record| liar(world, record)) {
+        liars.0 |= 1 << id.0;
+    }
+    let honest = world.protocol().replica_ids().filter(|id| liars.0 & (1 << id.0) == 0);
+    for value in honest.filter_map(|id| executed(world, id)) {
+        add_once(done, value);
+    }
+    let is_backed = answers(step).all(|(.., reply)| reply.is_none_or(|value| done.contains(value)));
+    liars.disagreement(world, if is_backed { &[] } else { step })
+}
+
 /// Remembers the replicas that were ever set to lie or lost data, as bits.
 fn too_many(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text> {
     let loser = data_loss(world, step).map(|loss| loss.node);
@@ -138,9 +151,14 @@ fn too_many(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text>
     let all = world.protocol().replicas;
     let f = world.protocol().f();
     (count > f).then(|| {
-        text!(
-            "{count} of {all} replicas were set to lie or lost data, and the limit is {f}.",
-            "{all} 个副本中有 {count} 个被设为说谎或丢过数据，而上限是 {f} 个。"
-        )
+        both(|lang| {
+            let ids = world.protocol().replica_ids().filter(|id| *suspects & (1 << id.0) != 0);
+            let who = strung(ids.map(|id| format!("R{}", id.0)), lang.pick(", ", "、"));
+            say!(
+                lang,
+                "{count} of {all} replicas were set to lie or lost data ({who}), and the limit is {f}.",
+                "{all} 个副本中有 {count} 个被设为说谎或丢过数据（{who}），而上限是 {f} 个。"
+            )
+        })
     })
 }

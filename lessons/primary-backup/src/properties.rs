@@ -10,7 +10,7 @@ use super::store::heard;
 use crate::protocol::{Note, Store, Wait};
 pub use claims::{Kept, lost};
 use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
-use claims::{drifts_too_far, on_no_disk, too_much_lost, views_lost};
+use claims::{drifts_too_far, lost_regardless, on_no_disk, too_much_lost, views_lost};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
@@ -86,7 +86,7 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::always("nothing-lost", Text::new("Nothing answered is lost", "答复过的不会丢失"), Text::new(
             "Every write that was answered or read is in the log of each server that is primary from then on.",
             "凡是答复过或被读到过的写入，此后每个主节点的日志里都有。",
-        ), remember(lost)).unless(remember(too_much_lost::<true>)).regardless(remember(on_no_disk::<true>)),
+        ), remember(lost)).unless(remember(too_much_lost::<true>)).regardless(remember(lost_regardless)),
         Watch::always("bounded-loss", Text::new("Only the newest writes are lost", "只会丢失最新的写入"), Text::new(
             "A write that every backup has confirmed is in the log of each server that is primary from then on.",
             "所有备份都确认过的写入，此后每个主节点的日志里都有。",

@@ -108,7 +108,7 @@ pub fn properties() -> Vec<Watch<Raft>> {
         Watch::always("leader-completeness", Text::new("Leader completeness", "领导者完备性"), Text::new(
             "A committed entry is in the log of every leader of a later term.",
             "已提交的条目，之后任期的每个领导者的日志中都有。",
-        ), Always(LeaderCompleteness::default())).regardless(kit::remember(claims::on_no_disk)),
+        ), Always(LeaderCompleteness::default())).regardless(kit::remember(claims::lost_regardless)),
         Watch::always("state-machine-safety", Text::new("State machine safety", "状态机安全性"), Text::new(
             "No two servers apply different entries at the same index.",
             "不会有两台服务器在同一索引处应用不同的条目。",

@@ -69,7 +69,7 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::always("load-bounded", Text::new("Bounded load", "负载有界"), Text::new(
             "In any ten seconds, retries and hedges stay within the budgets: a share of the requests of the last twenty, and a small burst for each client.",
             "在任意十秒内，重试与对冲不超出预算：最近二十秒内请求的一定比例，加上每个客户端的少量突发。",
-        ), remember(overloaded)).unless(sometimes(refilled)),
+        ), remember(overloaded)).unless(sometimes(refilled)).regardless(remember(claims::overloaded_regardless)),
         Watch::always("spread", Text::new("No stampede", "不蜂拥而至"), Text::new(
             "At no time do six in ten clients retry within the same ten milliseconds.",
             "绝不会有六成的客户端在十毫秒之内一起重试。",

@@ -351,6 +351,11 @@ impl LessonPage {
         self.free.later_outcome = player.and_then(|player| player.later_outcome(run, lang));
         self.free.due_at = player.and_then(|player| player.next_at(run));
         self.free.promise = report.as_ref().and_then(|_| promise(run, player, lang));
+        if let Some(promise) = &mut self.free.promise
+            && let Some(exception) = self.data.properties.iter().find_map(|it| run.exception(it.id))
+        {
+            promise.words.extend([" ", exception.get(lang)]);
+        }
         let outcomes = self.spoken_outcomes();
         if self.free.report.as_deref() != report.as_ref() || outcomes != spoken {
             let told = report.as_ref().map(|report| news(report, self.free.report.as_deref(), lang));

@@ -3,6 +3,7 @@
 use super::actions_chunk::ACTIONS_SLOT;
 use super::free_play::mark_delays;
 use super::{LessonPage, Mode, Words};
+use crate::checks::Verdict;
 use crate::session::{
     BranchInfo, Drive, EventKind, PredictionView, PropertyView, RequestChoice, Session, Status, StoryView, TaskView,
     TimelineMark,
@@ -80,7 +81,7 @@ impl LessonPage {
         if shown.marks.as_slice() != run.marks() {
             shown.marks = Rc::new(run.marks().to_vec());
         }
-        keep_slice(&mut shown.properties, run.properties());
+        keep_slice(&mut shown.properties, properties_with_exceptions(&**run));
         keep_slice(&mut shown.story, run.story());
         let mut tasks = run.tasks();
         if let Some(course) = &self.course {
@@ -219,4 +220,15 @@ fn keep_slice<T: PartialEq>(old: &mut Rc<[T]>, new: Vec<T>) {
     if **old != *new {
         *old = Rc::from(new);
     }
+}
+
+/// A claim that holds is followed by what went wrong outside it, so that a green light does not hide that.
+fn properties_with_exceptions(run: &dyn Session) -> Vec<PropertyView> {
+    let mut all = run.properties();
+    for view in all.iter_mut().filter(|it| it.verdict == Verdict::Holding) {
+        if let Some(exception) = run.exception(view.id) {
+            view.claim = kit::both(|lang| [view.claim.get(lang), exception.get(lang)].join(" "));
+        }
+    }
+    all
 }

@@ -17,7 +17,7 @@ fn verdict_with_status(lesson: &str, script: &str, property: &str, status: i32) 
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let found = report["properties"].as_array().unwrap().iter().find(|it| it["id"] == property).expect(property);
     let field = |name: &str| found[name].as_str().unwrap_or_default().to_owned();
-    (field("verdict"), field("why"))
+    (field("verdict"), field("why") + &field("exception"))
 }
 
 #[rustfmt::skip]
@@ -151,5 +151,48 @@ fn a_disk_that_could_lose_data_and_does_not_ends_no_claim() {
     for faults in ["1ms crash S1\n2ms wipe S1", "1ms disk S1 lies", "1ms disk S1 tears"] {
         let script = format!("{faults}\n1s request C1 put x 1\n3s end");
         assert_eq!(verdict("raft", &script, "leader-completeness").0, "holding", "{faults}");
+    }
+}
+
+#[test]
+fn generals_who_do_not_lie_are_judged_although_they_count_as_faulty() {
+    let unheard = "0s cut G1-G2\n0s cut G1-G3\n10ms request G1 attack\n2s end";
+    for (script, property, expected, phrases) in [
+        (
+            include_str!("generals-cut.txt"),
+            "ic1",
+            "unclaimed",
+            ["in fact broken", "G4 decides to retreat", "G4 (not heard"],
+        ),
+        (include_str!("traitor-and-cut.txt"), "ic2", "unclaimed", ["in fact broken", "G1 (not heard", "G4 (lying)"]),
+        (unheard, "ic2", "holding", ["does not cover", "decides to retreat", "faulty: G1 (not heard"]),
+    ] {
+        let (found, why) = verdict("voting mode=byzantine", script, property);
+        assert!(found == expected && phrases.iter().all(|it| why.contains(it)), "{found}: {why}");
+    }
+    assert_eq!(verdict("voting mode=byzantine", unheard, "ic1"), ("holding".to_owned(), String::new()));
+}
+
+#[test]
+fn a_wiped_leader_loses_an_order_only_if_the_next_leader_or_every_copy_lacks_it() {
+    let shop = "design standby=raft key=on";
+    let (found, why) = verdict(shop, include_str!("leader-wiped.txt"), "kept");
+    assert!(found == "unclaimed" && why.contains("No violation"), "{found}: {why}");
+    let two_wiped = "2s crash D1\n2s crash D2\n2s crash D3\n2s wipe D1\n2s wipe D2\n";
+    assert_eq!(verdict(shop, &format!("{two_wiped}2s end"), "kept").0, "unclaimed");
+    for ending in ["6s end", "2s wipe D3\n2s end"] {
+        assert_eq!(verdict_with_status(shop, &format!("{two_wiped}{ending}"), "kept", 1).0, "violated");
+    }
+}
+
+/// A row has a lesson with its settings, a script, a property, words of its explanation, and the exit status.
+#[test]
+fn a_promise_that_is_not_claimed_says_what_became_of_it_and_who_is_faulty() {
+    for row in include_str!("unclaimed.txt").lines() {
+        let [lesson, script, property, words, status] = row.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{row}")
+        };
+        let (found, why) = verdict_with_status(lesson, &script.replace("; ", "\n"), property, status.parse().unwrap());
+        assert!(found == "unclaimed" && why.contains(words), "{row}\n{found}: {why}");
     }
 }

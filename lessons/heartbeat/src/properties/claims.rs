@@ -262,6 +262,15 @@ impl InTime {
         self.sent[id.index()].map_or(Micros::ZERO, |(_, at)| at)
     }
 
+    fn still_trusts(&self, monitor: NodeId, world: &World<Heartbeat>, id: NodeId) -> Signal {
+        let name = HeartbeatLesson::name(world, monitor);
+        let silence = seconds(world.now() - self.last_sent(id));
+        Signal::Hit(text!(
+            "S{id} is down and sent its last heartbeat {silence} seconds ago, but {name} still trusts it.",
+            "S{id} 已宕机，最后一次心跳是 {silence} 秒之前发出的，{name} 却仍然信任它。"
+        ))
+    }
+
     /// Whether the monitor may not have caught up since it was away.
     fn was_away(&self, world: &World<Heartbeat>) -> bool {
         let span = aftermath(world.protocol()).max(silence_max(world.protocol()));
@@ -293,14 +302,7 @@ impl Claim for InTime {
         let grace = heartbeat.timeout() + heartbeat.interval + heartbeat.look_every();
         let wrong = trusted_dead(monitor, world)
             .find(|(id, watched)| now > grace && !self.was_away(world) && self.is_over(monitor, world, *id, watched));
-        wrong.map_or(Signal::Quiet, |(id, _)| {
-            let name = HeartbeatLesson::name(world, monitor);
-            let silence = seconds(now - self.last_sent(id));
-            Signal::Hit(text!(
-                "S{id} is down and sent its last heartbeat {silence} seconds ago, but {name} still trusts it.",
-                "S{id} 已宕机，最后一次心跳是 {silence} 秒之前发出的，{name} 却仍然信任它。"
-            ))
-        })
+        wrong.map_or(Signal::Quiet, |(id, _)| self.still_trusts(monitor, world, id))
     }
 }
 
@@ -334,6 +336,25 @@ impl Claim for MoreTime {
             }
         }
         Signal::Quiet
+    }
+}
+
+/// Once [`MoreTime`] has hit, hits when a dead server is trusted for longer than the claim says, in true time.
+#[derive(Clone, Default, Hash)]
+pub struct TooLong(MoreTime, bool);
+
+impl Claim for TooLong {
+    fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
+        self.1 |= self.0.check(monitor, world, records) != Signal::Quiet;
+        let Self(MoreTime(seen), true) = &*self else { return Signal::Quiet };
+        let heartbeat = world.protocol();
+        let most = silence_max(heartbeat) + heartbeat.look_every();
+        let due = |id: NodeId| match heartbeat.accrual {
+            Some(_) => seen.last_sent(id) + heartbeat.interval,
+            None => seen.last_sent(id).max(seen.arrived[id.index()]),
+        };
+        let wrong = trusted_dead(monitor, world).find(|(id, _)| world.now() > due(*id) + most);
+        wrong.map_or(Signal::Quiet, |(id, _)| seen.still_trusts(monitor, world, id))
     }
 }
 

@@ -1,10 +1,10 @@
 //! Monitors of a balancer's choices.
 
 use super::super::parts::{Site, Step, balancer_at, chosen};
-use crate::protocol::{Backend, Balancer, ERRORS_MAX, Note, Outcome, Policy, Seat, Timer};
+use crate::protocol::{Ask, Backend, Balancer, ERRORS_MAX, Note, Outcome, Policy, Seat, Timer};
 use engine::i18n::{Text, text};
-use engine::sim::{Micros, NodeId, What};
-use kit::{inputs, is_well, noted, notes, reach, restarted};
+use engine::sim::{Input, Micros, NodeId, What};
+use kit::{add_once, inputs, is_well, noted, notes, reach, restarted};
 
 /// The number of open requests that counts as a herd.
 const HERD: u32 = 6;
@@ -59,6 +59,23 @@ pub fn ejected_unused(world: &Site, records: &Step) -> Option<Text> {
     let it = &balancer.backends[server.index()];
     let is_removed = it.drained || ((!it.up || it.ejected) && !world.protocol().too_few(balancer));
     is_removed.then(|| text!("S{server} was out of service, but got a request.", "S{server} 已被移出，却收到了请求。"))
+}
+
+/// Remembers which balancer was told to drain which server, since the balancer may not.
+pub fn drain_forgotten(drains: &mut Vec<(NodeId, NodeId)>, world: &Site, records: &Step) -> Option<Text> {
+    for record in records {
+        let What::Input { input, node: Some(id) } = &record.what else { continue };
+        let Input::Request(_, request) = &**input else { continue };
+        match request.read::<Ask>() {
+            Some(Ask::Drain(server)) => add_once(drains, (*id, server)),
+            Some(Ask::Undrain(server)) => drains.retain(|it| *it != (*id, server)),
+            _ => {}
+        }
+    }
+    let (server, (id, _)) = (routed(records)?, actor(world, records)?);
+    drains
+        .contains(&(id, server))
+        .then(|| text!("S{server} was drained, but got a request.", "S{server} 已被排空，却收到了请求。"))
 }
 
 /// The chosen server. A duplicate that is made by hand is not a choice.
@@ -190,6 +207,22 @@ pub fn errors_bounded(all: &mut [Vec<Ban>; 2], world: &Site, records: &Step) -> 
             "S{server} has just failed five requests in a row, and got another.",
             "S{server} 刚刚连续失败五次，却又得到一个请求。"
         )
+    })
+}
+
+/// Remembers each ejection until it is due to end: the balancer, the server, and that time on the balancer's clock.
+pub fn ejection_cut_short(bans: &mut Vec<(NodeId, NodeId, Micros)>, world: &Site, records: &Step) -> Option<Text> {
+    let (id, balancer) = actor(world, records)?;
+    let now = world.slot(id)?.clock.monotonic(world.now());
+    bans.retain(|(by, _, until)| *by != id || now < *until);
+    for (_, note) in notes(records) {
+        if let Note::Ejected(server, span) = *note {
+            bans.push((id, server, now + span));
+        }
+    }
+    let server = routed(records).filter(|_| !world.protocol().too_few(balancer))?;
+    bans.iter().any(|(by, of, _)| (*by, *of) == (id, server)).then(|| {
+        text!("S{server} got a request before its ejection was due to end.", "S{server} 的摘除期未满，却收到了请求。")
     })
 }
 

@@ -43,6 +43,21 @@ pub fn missing_update(unconfirmed: &mut i64, world: &World<Locks>, records: &[Re
     lost_update(world, records)
 }
 
+/// A write that does not exceed the last one. It remembers that value, since the disk may not.
+pub fn counts_again(last: &mut u64, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+    let new = told(records, |_, note| match *note {
+        Note::Wrote(_, _, new) => Some(new),
+        _ => None,
+    })?;
+    let old = core::mem::replace(last, new);
+    (new <= old).then(|| {
+        text!(
+            "S wrote {new}, although the value had already reached {old}, so an update was lost.",
+            "数值此前已经达到 {old}，S 却写入了 {new}，有更新丢失了。"
+        )
+    })
+}
+
 pub fn reissued(last: &mut Token, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let token = told(records, |_, note| match *note {
         Note::Issued(token, _) => Some(token),

@@ -22,6 +22,8 @@ pub enum Finding {
 pub trait Claim: Clone + Hash + 'static {
     /// Why it is excused, as a clause that follows "because".
     const EXCUSE: Text;
+    /// What has happened, for a claim that needs its excuse only when its promise has failed.
+    const FAILURE: Option<Text> = None;
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding;
 }
@@ -43,10 +45,24 @@ impl<C: Claim> Monitor<Monitoring> for Judge<C> {
     }
 }
 
+/// Hits with [`Claim::FAILURE`] when a claim needs its excuse.
+#[derive(Clone, Hash)]
+struct Failure<C>(C);
+
+impl<C: Claim> Monitor<Monitoring> for Failure<C> {
+    fn observe(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Signal {
+        match (self.0.check(world, records), C::FAILURE) {
+            (Finding::Excused, Some(how)) => Signal::Hit(how),
+            _ => Signal::Quiet,
+        }
+    }
+}
+
 /// The property of a claim: unclaimed from the first step in which it needs its excuse.
-pub fn always(id: &'static str, name: Text, words: Text, claim: impl Claim) -> Watch<Monitoring> {
+pub fn always<C: Claim>(id: &'static str, name: Text, words: Text, claim: C) -> Watch<Monitoring> {
     let judge = |of_excuses| Judge { claim: claim.clone(), of_excuses };
-    Watch::always(id, name, words, judge(false)).unless(judge(true))
+    let watch = Watch::always(id, name, words, judge(false)).unless(judge(true));
+    if C::FAILURE.is_some() { watch.regardless(Failure(claim)) } else { watch }
 }
 
 /// Since when nothing has been wrong.
@@ -186,6 +202,10 @@ impl Noticed {
 }
 
 impl Claim for Noticed {
+    const FAILURE: Option<Text> = Some(Text::new(
+        "Half of the users' requests or more kept failing, and M raised no alert about that in time.",
+        "用户的请求持续有一半或更多失败，M 却没有及时就此告警。",
+    ));
     const EXCUSE: Text =
         Text::new("M could not ask U undisturbed for long enough.", "M 未能在足够长的时间内不受干扰地询问 U。");
 
@@ -402,6 +422,8 @@ pub struct Missed {
 const MISSED_WITHIN: Micros = Micros(SILENCE.0 + 500_000);
 
 impl Claim for Missed {
+    const FAILURE: Option<Text> =
+        Some(Text::new("M had stopped, and O did not notice in time.", "M 已停止运行，O 却没有及时发现。"));
     const EXCUSE: Text = Text::new(
         "O was down, paused or slow, or its clock ran at the wrong rate.",
         "O 曾宕机、停顿或变慢，或者它的时钟快慢不准。",

@@ -84,6 +84,27 @@ pub fn on_no_disk<const KEEPS_ALL: bool>(
     ))
 }
 
+/// [`on_no_disk`], or an answer from a log that lacks an answered record. [`lost`] misses that when views begin again.
+pub fn lost_regardless(
+    (kept, began_again): &mut (Kept, bool),
+    world: &World<Store>,
+    records: &[Happened<Store>],
+) -> Option<Text> {
+    *began_again |= views_lost(world, records).is_some();
+    let gone = on_no_disk::<true>(kept, world, records);
+    if gone.is_some() || !*began_again {
+        return gone;
+    }
+    said(records).find_map(|(id, note)| {
+        let Note::Answered { index, .. } = note else { return None };
+        let first = kept.lacking(ViewNumber::MAX, &disk(world, id)?.log).filter(|first| first <= index)?;
+        Some(text!(
+            "S{id} answered a client, but it lacks record {first}, which had been answered.",
+            "S{id} 答复了客户端，却缺少已经答复过的第 {first} 条记录。"
+        ))
+    })
+}
+
 /// More is lost than the protocol tolerates: the views, or every copy of a record that is to be kept.
 pub fn too_much_lost<const KEEPS_ALL: bool>(
     kept: &mut Kept,

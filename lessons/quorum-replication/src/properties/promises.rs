@@ -2,9 +2,9 @@
 
 use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Reply, Sibling, VersionVector};
 use crate::words::{dot, value};
-use engine::i18n::{Text, text};
+use engine::i18n::{Text, say, text};
 use engine::sim::{NodeId, Record, What, World};
-use kit::{add_once, answers, noted, notes, told};
+use kit::{add_once, answers, both, noted, notes, strung, told};
 
 /// Once there are this many writes, those no longer on any disk are forgotten, except the most recent.
 const WRITES_MAX: usize = 128;
@@ -57,10 +57,15 @@ pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Rec
             "a disk was lost, and with stand-ins that can lose an answered write.",
             "有一块磁盘丢失了，而在有替补时，这就可能丢失已答复的写入。",
         ),
-        false => text!(
-            "as many disks as a write needs (W = {w}) were lost before all copies were whole again.",
-            "在所有副本补齐之前，丢失的磁盘数已达到一次写入所需的数量（W = {w}）。"
-        ),
+        false => both(|lang| {
+            let names = losses.0.iter().map(|id| crate::view::name(world.protocol(), *id));
+            let who = strung(names, lang.pick(", ", "、"));
+            say!(
+                lang,
+                "as many disks as a write needs (W = {w}) were lost before all copies were whole again: {who}.",
+                "在所有副本补齐之前，丢失的磁盘数已达到一次写入所需的数量（W = {w}）：{who}。"
+            )
+        }),
     })
 }
 

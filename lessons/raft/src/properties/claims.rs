@@ -204,19 +204,12 @@ impl LeaderCompleteness {
 
     fn check(&self, servers: &impl Servers, id: NodeId, term: Term, after: usize) -> Option<Text> {
         let index = self.missing(servers.log(id)?, term, after)?;
-        Some(text!(
-            "S{id} leads term {term} without the entry that was committed at index {index}.",
-            "S{id} 是任期 {term} 的领导者，却没有已在索引 {index} 提交的条目。"
-        ))
+        Some(leads_without(id, term, index))
     }
 }
 
 /// A committed entry whose last copy a disk loses in this step. Terms may then begin again, and hide that loss.
-pub(super) fn on_no_disk(
-    known: &mut LeaderCompleteness,
-    world: &World<Raft>,
-    records: &[Record<Raft>],
-) -> Option<Text> {
+fn on_no_disk(known: &mut LeaderCompleteness, world: &World<Raft>, records: &[Record<Raft>]) -> Option<Text> {
     for (id, note) in kit::notes(records).filter(|(_, note)| matches!(note, Note::Committed { .. })) {
         known.noted(world, id, note);
     }
@@ -228,6 +221,32 @@ pub(super) fn on_no_disk(
         "No server has the entry that was committed at index {index}.",
         "已没有服务器保存在索引 {index} 提交的条目。"
     ))
+}
+
+/// [`on_no_disk`], or a leader without a committed entry that is elected because terms have begun again.
+pub(super) fn lost_regardless(
+    known: &mut LeaderCompleteness,
+    world: &World<Raft>,
+    records: &[Record<Raft>],
+) -> Option<Text> {
+    if let Some(how) = on_no_disk(known, world, records) {
+        return Some(how);
+    }
+    world.last_data_loss()?;
+    let (id, _) = kit::notes(records).find(|(_, note)| matches!(note, Note::BecameLeader { .. }))?;
+    let term = world.leads(id)?;
+    let index = known.missing(world.log(id)?, Term::MAX, 0)?;
+    // Late votes can elect a leader of a term that most servers have left, which does no harm.
+    let running = Servers::ids(world).filter_map(|id| world.node(id)?.server());
+    let may_follow = running.filter(|server| server.current_term <= term).count();
+    (2 * may_follow > Servers::ids(world).count()).then(|| leads_without(id, term, index))
+}
+
+fn leads_without(id: NodeId, term: Term, index: Index) -> Text {
+    text!(
+        "S{id} leads term {term} without the entry that was committed at index {index}.",
+        "S{id} 是任期 {term} 的领导者，却没有已在索引 {index} 提交的条目。"
+    )
 }
 
 impl Claim for LeaderCompleteness {

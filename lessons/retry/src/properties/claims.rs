@@ -127,6 +127,29 @@ fn forget<T>(times: &mut VecDeque<T>, oldest: Micros, at: impl Fn(&T) -> Micros)
 
 /// Remembers the load.
 pub(super) fn overloaded(load: &mut Load, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    let (who, retries, most) = excess(load, true, world, records)?;
+    Some(text!(
+        "{who} retries although the budget is spent: {retries} retries in ten seconds, where {most} are allowed.",
+        "预算已经用完，{who} 仍要重试：十秒内共有 {retries} 次重试，而只允许 {most} 次。"
+    ))
+}
+
+/// [`overloaded`], however often clients restart.
+pub(super) fn overloaded_regardless(load: &mut Load, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    let (_, retries, most) = excess(load, false, world, records)?;
+    Some(text!(
+        "There were {retries} retries in ten seconds, where {most} are allowed.",
+        "十秒内共有 {retries} 次重试，而只允许 {most} 次。"
+    ))
+}
+
+/// The client whose retry is one too many, the number of retries, and their limit.
+fn excess(
+    load: &mut Load,
+    excuses_restarts: bool,
+    world: &World<Retry>,
+    records: &[Record<Retry>],
+) -> Option<(String, u64, u64)> {
     let before = load.retries.len();
     let mut last = None;
     for record in records {
@@ -138,7 +161,7 @@ pub(super) fn overloaded(load: &mut Load, world: &World<Retry>, records: &[Recor
                 last = Some(node);
             }
             // A client restarts with a full bucket.
-            What::Booted { node } if world.protocol().is_client(node) => load.retries.clear(),
+            What::Booted { node } if excuses_restarts && world.protocol().is_client(node) => load.retries.clear(),
             _ => {}
         }
     }
@@ -151,10 +174,7 @@ pub(super) fn overloaded(load: &mut Load, world: &World<Retry>, records: &[Recor
     let (requests, retries) = (load.requests.len() as u64, load.retries.len() as u64);
     let most = world.protocol().retries_max(requests, LOAD_WINDOW)?;
     let who = name(last.filter(|_| retries > most)?);
-    Some(text!(
-        "{who} retries although the budget is spent: {retries} retries in ten seconds, where {most} are allowed.",
-        "预算已经用完，{who} 仍要重试：十秒内共有 {retries} 次重试，而只允许 {most} 次。"
-    ))
+    Some((who, retries, most))
 }
 
 /// At most this many of the clients that retry together are named.

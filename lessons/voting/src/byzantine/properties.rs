@@ -1,14 +1,14 @@
 //! The property claimed for OM(m): interactive consistency.
 
-use super::super::{Mode, Record, World};
+use super::super::{Mode, Record, World, lies};
 use super::{all_decided, decided, words};
 use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order};
 use engine::checks::Watch;
-use engine::i18n::{Text, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, Power, Slot, Target, What};
 use kit::session::Traffic;
-use kit::{add_once, both, progress, remember};
+use kit::{add_once, both, progress, remember, strung};
 
 /// How many battles are watched at once.
 const BATTLES_MAX: usize = 8;
@@ -84,6 +84,8 @@ struct Battle {
     number: u64,
     order: Order,
     faulty: Vec<NodeId>,
+    /// Those of the faulty that were set to lie.
+    traitors: Vec<NodeId>,
     decided: Vec<(NodeId, Order)>,
 }
 
@@ -121,6 +123,7 @@ impl Battles {
                 number: *battle,
                 order: *order,
                 faulty: Vec::new(),
+                traitors: Vec::new(),
                 decided: Vec::new(),
             });
         }
@@ -144,14 +147,36 @@ impl Battles {
         for battle in &mut self.watched {
             for id in world.ids().filter(faulty) {
                 add_once(&mut battle.faulty, id);
+                if lies(world, id) {
+                    add_once(&mut battle.traitors, id);
+                }
             }
         }
     }
 
-    /// What `broken` finds after a decision, however many generals are faulty.
+    /// What `broken` finds after a decision if every general but the traitors is loyal, however many are faulty.
     fn regardless(&mut self, broken: fn(&Battle) -> Option<Text>, world: &World, records: &[Record]) -> Option<Text> {
-        self.observe(None, world, records)?;
-        self.watched.iter().find_map(broken)
+        let is_unclaimed = self.observe(None, world, records).is_some();
+        let decided = Byzantine::notes(records).find_map(|(_, note)| match note {
+            Note::Decided { battle, .. } => Some(*battle),
+            _ => None,
+        })?;
+        // If a wiped commander has used a number twice, a decision may belong to either battle.
+        let mut battles = self.watched.iter().filter(|it| (it.commander, it.number) == decided);
+        let battle = battles.next().filter(|first| battles.all(|it| it.order == first.order))?;
+        let how = broken(&Battle { faulty: battle.traitors.clone(), ..battle.clone() })?;
+        if is_unclaimed {
+            return Some(how);
+        }
+        Some(both(|lang| {
+            say!(
+                lang,
+                "{} The algorithm counts as faulty: {}.",
+                "{}算法视为出错的将军：{}。",
+                how.get(lang),
+                battle.faults(lang)
+            )
+        }))
     }
 
     /// The violation that `broken` finds in a battle after a lieutenant decides in this step. Without
@@ -179,10 +204,14 @@ impl Battles {
                     return broken?(battle);
                 }
                 broken.is_none().then(|| {
-                    Text::new(
-                        "more than m generals lied, failed or were not heard in time.",
-                        "说谎、故障或消息未按时到达的将军超过了 m 个。",
-                    )
+                    both(|lang| {
+                        let faults = battle.faults(lang);
+                        say!(
+                            lang,
+                            "more than m = {m} generals count as faulty: {faults}.",
+                            "视为出错的将军超过了 m = {m} 个：{faults}。"
+                        )
+                    })
                 })
             }
             _ => None,
@@ -191,6 +220,21 @@ impl Battles {
 }
 
 impl Battle {
+    /// Who counts as faulty, and why.
+    fn faults(&self, lang: Lang) -> String {
+        let ids = (0..=self.faulty.iter().map(|id| id.0).max().unwrap_or(0)).map(NodeId);
+        let group = |is_traitor: bool, why: &str| {
+            let ids = ids.clone().filter(|id| !self.is_loyal(*id) && self.traitors.contains(id) == is_traitor);
+            let names = strung(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"));
+            (!names.is_empty()).then(|| say!(lang, "{names} ({why})", "{names}（{why}）"))
+        };
+        let groups = [
+            group(false, lang.pick("not heard in time, or malfunctioning", "消息未按时到达，或自身有故障")),
+            group(true, lang.pick("lying", "说谎")),
+        ];
+        strung(groups.into_iter().flatten(), lang.pick(" and ", "，以及 "))
+    }
+
     fn is_loyal(&self, id: NodeId) -> bool {
         !self.faulty.contains(&id)
     }
@@ -204,7 +248,7 @@ impl Battle {
     /// How loyal lieutenants decide differently.
     fn divided(&self) -> Option<Text> {
         let (first, other) = self.loyal().next()?;
-        let (id, order) = self.loyal().find(|(_, order)| *order != other)?;
+        let (id, order) = self.loyal().find(|(id, order)| *order != other && *id != first)?;
         Some(both(|lang| {
             let (order, other) = (words::order(order, lang), words::order(other, lang));
             say!(

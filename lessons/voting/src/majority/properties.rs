@@ -92,7 +92,11 @@ fn wrong_output(round: &mut Round, world: &World, records: &[Record], is_claimed
         let minority = modules * 2 < usize::from(majority.modules) && voters * 2 < usize::from(majority.voters);
         (minority == is_claimed).then(|| match minority {
             true => wrongly(round, value, world, majority.modules),
-            false => Text::new("most modules or voters were wrong.", "多数模块或表决器出了错。"),
+            false => both(|lang| {
+                let names = round.modules.iter().chain(&round.voters).map(|id| VotingLesson::name(world, *id));
+                let who = strung(names, lang.pick(", ", "、"));
+                say!(lang, "most modules or voters were wrong ({who}).", "多数模块或表决器出了错（{who}）。")
+            }),
         })
     })
 }

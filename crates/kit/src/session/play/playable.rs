@@ -7,7 +7,7 @@ use crate::session::lesson::declarations::{StatedTask, TaskCondition};
 use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
 use engine::checks::Kind;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{LinkSettings, Micros, NodeId};
 
 /// These are no methods of [`Session`], so that each is loaded only with the part of the page that calls it.
@@ -31,6 +31,8 @@ pub trait Playable {
     fn pace(&self) -> Micros;
     /// How the link from one node to another treats messages now.
     fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings>;
+    /// What went wrong although a property holds, because it concerns a node that counts as faulty.
+    fn exception(&self, property: &str) -> Option<Text>;
 }
 
 impl Playable for dyn Session + '_ {
@@ -57,6 +59,10 @@ impl Playable for dyn Session + '_ {
 
     fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings> {
         Some(AnyRun::of(self)?.state.world.network().settings(from, to))
+    }
+
+    fn exception(&self, property: &str) -> Option<Text> {
+        AnyRun::of(self)?.exception(property)
     }
 
     fn fork(&self) -> Option<Box<dyn Session>> {

@@ -36,6 +36,19 @@ impl AnyRun {
         Some(view)
     }
 
+    /// See [`crate::session::Playable::exception`].
+    pub(crate) fn exception(&self, id: &str) -> Option<Text> {
+        let mut all = (0..).map_while(|index| self.state.world.property(index));
+        match all.find(|(view, _)| view.id == id)? {
+            (PropertyView { verdict: Verdict::Holding, .. }, InFact::Broken(_, how))
+                if self.data_loss(id).is_none() =>
+            {
+                Some(joined(&Text::new("The promise does not cover what follows", "这条保证不涵盖以下情况"), how))
+            }
+            _ => None,
+        }
+    }
+
     /// The first loss of data that the property does not tolerate.
     fn data_loss(&self, property: &str) -> Option<(Mark, NodeId)> {
         let (at, tolerant) = (&self.state.at, self.state.world.tolerate_wipes()?);
