@@ -6,7 +6,7 @@ use super::run::page_link;
 use super::words::{lang, say};
 use super::{Failure, Outcome, json, select};
 use crate::lessons::design::OPENING;
-use crate::lessons::design::scorecard::{Address, Cell, Choice, Choices, Incident, Level, SEED};
+use crate::lessons::design::scorecard::{Address, Cause, Cell, Choice, Choices, Incident, Level, SEED};
 use crate::session::Params;
 use crate::sim::digest_hex;
 use rayon::prelude::*;
@@ -92,7 +92,12 @@ fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) 
         }
         output.line(&format!("{}{verdict}  {figures}", padded(incident.name(lang()), NAME_WIDTH)))?;
         let remark = incident.remark(choices, lang()).map(str::to_owned);
-        let lines = [remark, cell.explanation(choices, lang()), Some(output.paint(link, Colour::Dim))];
+        let lines = [
+            remark,
+            cell.explanation(choices, lang()),
+            cell.charged_failures(lang()),
+            Some(output.paint(link, Colour::Dim)),
+        ];
         for line in lines.into_iter().flatten() {
             output.line(&format!("{}{line}", padded("", NAME_WIDTH)))?;
         }
@@ -117,17 +122,28 @@ fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) 
         "\n{passed} of {all} passed, with {spent}. {verdict}",
         "\n{all} 项中通过 {passed} 项，{spent}。{verdict}"
     ))?;
+    for Tested { incident, cell, .. } in cells.iter().filter(|_| passed == all && level.affords(choices)) {
+        if let Some(failures) = cell.charged_failures(lang()) {
+            output.line(&say!(
+                "What it gives up in {}: {failures}",
+                "它在“{}”中的代价：{failures}",
+                incident.name(lang())
+            ))?;
+        }
+    }
     Ok(output.line(&Address::of(level, choices).hash(None))?)
 }
 
 fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[Tested]) -> Value {
     let address = Address::of(level, choices);
     let cell = |Tested { incident, cell, digest, link }: &Tested| {
+        let cause = |it: &Cause| json!({ "target": it.target, "reason": it.reason, "why": cell.explanation_of(*it, choices, lang()) });
         json!({
             "incident": incident.id(),
             "passed": cell.reason.is_none(),
             "reason": cell.reason,
             "why": cell.explanation(choices, lang()),
+            "causes": cell.causes.iter().map(cause).collect::<Value>(),
             "remark": incident.remark(choices, lang()),
             "pages_percent": cell.pages.percent(),
             "orders_percent": cell.orders.percent(),
@@ -136,6 +152,7 @@ fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[Tested]
             "order_ms": cell.order_ms,
             "slow_ms": cell.slow_ms,
             "unpaid": cell.unpaid,
+            "failed_but_charged": cell.failed_but_charged,
             "digest": digest_hex(*digest),
             "link": link,
             "page": Address { cell: Some(*incident), is_watched: true, ..address }.hash(None),

@@ -2,7 +2,7 @@
 
 use crate::protocol::{
     BALANCER, Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
-    table_to_be,
+    is_order, table_to_be,
 };
 use engine::sim::{NodeId, World};
 
@@ -129,14 +129,19 @@ pub fn followed(world: &ShopWorld) -> u32 {
     }
 }
 
-/// Once the shop has closed and every request has ended: the lower of the shares of pages and of orders that were served.
-pub fn final_percent(world: &ShopWorld) -> Option<u32> {
+/// Once the shop has closed and every request has ended: the shares of pages and of orders that were served.
+pub fn final_percents(world: &ShopWorld) -> Option<[u32; 2]> {
     let disk = disk(world, USERS);
     let users = users(world).filter(|users| disk.is_open == Some(false) && users.ended == disk.last)?;
     let orders = disk.last / ORDER_EVERY;
     let answered = disk.orders.count() + users.declined;
     let of_pages = (users.served.checked_sub(answered)? * 100).checked_div(users.ended - orders)?;
-    Some(of_pages.min((answered * 100).checked_div(orders)?))
+    Some([of_pages, (answered * 100).checked_div(orders)?])
+}
+
+/// The lower of [`final_percents`].
+pub fn final_percent(world: &ShopWorld) -> Option<u32> {
+    final_percents(world)?.into_iter().min()
 }
 
 fn zone_of(world: &ShopWorld, id: NodeId) -> Option<u16> {
@@ -166,4 +171,12 @@ pub fn is_primary_away(world: &ShopWorld) -> bool {
 /// The confirmed orders that have not been charged.
 pub fn unpaid(world: &ShopWorld) -> Orders {
     confirmed(world).without(charged(world))
+}
+
+/// How many orders were charged although they ended without a confirmation.
+pub fn failed_but_charged(world: &ShopWorld) -> u32 {
+    let mut failed = charged(world).without(confirmed(world));
+    let open = users(world).into_iter().flat_map(|users| users.open.keys());
+    open.filter(|call| is_order(call.request)).for_each(|call| failed.remove(call.request));
+    failed.count()
 }

@@ -1,7 +1,7 @@
 //! Why a run failed. The reason is read from the run, and never from the name of the incident.
 
-use super::judge::{Breach, Judge, Share};
-use super::trouble::{self, Trouble};
+use super::judge::{Judge, Share, Target};
+use super::trouble::{self, Delay, Trouble};
 use super::{CLOSES, Reason};
 use crate::books::{self, ShopWorld};
 use crate::properties::Records;
@@ -52,6 +52,8 @@ pub struct Blame {
     failures: Vec<Failure>,
     first_failed: Option<u32>,
     last: LastRequests,
+    /// What held up each order.
+    delays: LiteMap<u32, Delay>,
     /// The orders that a primary committed although the standby had replaced it.
     after_takeover: Orders,
     /// When a fault last began or ended.
@@ -87,6 +89,9 @@ impl Blame {
         if matches!(message, Message::Ask(..) | Message::Answer(..) | Message::Query(_)) {
             self.in_flight.insert(id, message.clone());
         }
+        if let Message::Ask(Call { request, attempt: 2 }, _) = *message {
+            self.note_delay(request, self.troubles.get(&request).map(|it| it.reason), true);
+        }
         if let Message::Ask(Call { request, attempt: 1 }, _) = *message
             && from == USERS
             && is_order(request)
@@ -105,6 +110,7 @@ impl Blame {
             Note::Fails { call, wait } => {
                 self.keep(world, call, trouble::held_up_by(world, node, wait).map(Trouble::from));
             }
+            Note::Defers { order } => self.note_delay(order, Some(Reason::SlowProvider), false),
             Note::Ended { call, is_served } => self.on_end(call, is_served, world.now()),
             Note::ToldOfCard { call } => self.on_end(call, true, world.now()),
             Note::Commits { order } if node != books::acting_primary(world) => _ = self.after_takeover.insert(order),
@@ -120,8 +126,18 @@ impl Blame {
         }
     }
 
+    /// What made an order's first attempt fail outweighs all else that meets it.
+    fn note_delay(&mut self, request: u32, reason: Option<Reason>, is_retried: bool) {
+        if is_order(request) && self.delays.get(&request).is_none_or(|it| is_retried && !it.is_retried) {
+            self.delays.insert(request, Delay { reason, is_retried });
+        }
+    }
+
     fn on_end(&mut self, Call { request, attempt }: Call, is_served: bool, now: Micros) {
         let trouble = self.troubles.remove(&request);
+        if let Some(trouble) = trouble {
+            self.note_delay(request, Some(trouble.reason), false);
+        }
         let failed = (!is_served).then_some(request);
         if (CLOSES - LAST..CLOSES).contains(&now) {
             self.last.share.add(is_served);
@@ -134,24 +150,48 @@ impl Blame {
         }
     }
 
-    /// The world is that at the end of the run.
-    pub fn explain(&self, breach: Breach, judge: &Judge, world: &ShopWorld) -> Finding {
-        match breach {
+    /// Why each target was missed. The world is that at the end of the run.
+    pub fn explain(&self, judge: &Judge, world: &ShopWorld) -> Vec<(Target, Finding)> {
+        let mut all = Vec::from_iter(judge.missed(world).into_iter().map(|it| (it, self.why_missed(it, judge, world))));
+        // If pages and orders both fall short, what struck most requests of any kind comes first.
+        let pages = all.iter().position(|it| it.0 == Target::PagesPercent);
+        if let Some(first) = pages.filter(|_| judge.misses_orders() && !self.is_storm(world)) {
+            let commonest = self.why_unserved(|_| true);
+            if commonest.request.is_some_and(is_order) {
+                all.swap(first, first + 1);
+            }
+            all[first].1 = commonest;
+        }
+        all
+    }
+
+    /// What held up most of the orders that took too long.
+    pub fn delay(&self, judge: &Judge) -> Delay {
+        let slow = judge.times.slower_than(judge.targets.slow_ms_max.unwrap_or(u32::MAX));
+        let all = Vec::from_iter(slow.map(|order| self.delays.get(&order).copied().unwrap_or_default()));
+        all.iter().copied().max_by_key(|own| all.iter().filter(|other| *other == own).count()).unwrap_or_default()
+    }
+
+    fn why_missed(&self, target: Target, judge: &Judge, world: &ShopWorld) -> Finding {
+        match target {
             // A copy that is left may have the orders, so the story is that of the missing majority.
-            Breach::Lost if judge.is_all_gone(world) && world.protocol().design.has_raft() => {
+            Target::Lost if judge.is_all_gone(world) && world.protocol().design.has_raft() => {
                 let failure = self.failures.iter().find(|it| it.trouble.reason == Reason::NoMajority);
                 let gone = Finding::of(Reason::Gone, books::confirmed(world).iter().last());
                 failure.map_or(gone, |it| Finding { trouble: it.trouble, request: Some(it.request) })
             }
-            Breach::Lost if judge.is_all_gone(world) => {
+            Target::Lost if judge.is_all_gone(world) => {
                 Finding::of(Reason::Gone, books::confirmed(world).iter().last())
             }
-            Breach::Late { order } => Finding::of(Reason::Late, Some(order)),
-            Breach::Lost => self.why_lost(world),
-            Breach::ChargedTwice { order } => Finding::of(Reason::ChargedTwice, Some(order)),
-            Breach::Unserved if self.is_storm(world) => Finding::of(Reason::Storm, self.last.first_failed),
-            Breach::Unserved => self.why_unserved(judge),
-            Breach::Unpaid => {
+            Target::SlowMs => Finding::of(Reason::Late, Some(judge.times.percentile(95).order)),
+            Target::Lost => self.why_lost(world),
+            Target::ChargedTwice => Finding::of(Reason::ChargedTwice, judge.first_repeated),
+            Target::PagesPercent | Target::OrdersPercent if self.is_storm(world) => {
+                Finding::of(Reason::Storm, self.last.first_failed)
+            }
+            Target::PagesPercent => self.why_unserved(|request| !is_order(request)),
+            Target::OrdersPercent => self.why_unserved(is_order),
+            Target::Unpaid => {
                 let unpaid = books::unpaid(world);
                 let first = unpaid.iter().next();
                 Finding::of(Reason::NotCharged, first)
@@ -182,12 +222,9 @@ impl Blame {
         is_long_over && is_kept_up && !trouble::is_overloaded(&world.protocol().design)
     }
 
-    /// The commonest reason among the first failures, with its commonest symptom. Failed pages do not count if enough
-    /// pages were served, and the same goes for orders.
-    fn why_unserved(&self, judge: &Judge) -> Finding {
-        let counts =
-            |failure: &&Failure| if is_order(failure.request) { judge.misses_orders() } else { judge.misses_pages() };
-        let first: Vec<&Failure> = self.failures.iter().filter(counts).take(BLAMED_MAX).collect();
+    /// The commonest reason among the first failures of such requests, with its commonest symptom.
+    fn why_unserved(&self, counts: fn(u32) -> bool) -> Finding {
+        let first: Vec<&Failure> = self.failures.iter().filter(|it| counts(it.request)).take(BLAMED_MAX).collect();
         let frequency = |own: Trouble| {
             let of_reason = first.iter().filter(|other| other.trouble.reason == own.reason).count();
             let of_symptom = first.iter().filter(|other| other.trouble == own).count();

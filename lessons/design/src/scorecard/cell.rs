@@ -1,10 +1,11 @@
 //! A cell of the scorecard: the verdict on one run, with its reason, its figures and its curves.
 
 use super::blame::Blame;
-use super::judge::{Judge, Share};
-use super::trouble::Symptom;
-use super::{Reason, Targets, Trial};
+use super::judge::{Judge, Share, Target};
+use super::trouble::{Delay, Symptom};
+use super::{Incident, Reason, Targets, Trial};
 use crate::books::{self, ShopWorld};
+use crate::protocol::PRIMARY;
 use engine::sim::Micros;
 use serde::{Deserialize, Serialize};
 
@@ -21,16 +22,29 @@ pub struct Sample {
     pub lost: u32,
 }
 
+/// A target that a run has missed, and why.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cause {
+    pub target: Target,
+    pub reason: Reason,
+    pub(super) symptom: Symptom,
+}
+
 /// How a design did in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cell {
-    /// `None` if it passed.
+    /// That of its first cause; `None` if it passed.
     pub reason: Option<Reason>,
     /// The first request that failed for that reason. In a run that passed, the first order after the first fault,
     /// if there is one.
     pub request: Option<u32>,
-    /// How the reason showed in that request.
-    pub(super) symptom: Symptom,
+    /// One for each missed target.
+    pub causes: Vec<Cause>,
+    /// What held up the orders that took too long.
+    pub(super) delay: Delay,
+    /// Whether zone A is offline at the end.
+    pub(super) is_zone_gone: bool,
+    pub(super) incident: Option<Incident>,
     pub targets: Targets,
     pub pages: Share,
     pub orders: Share,
@@ -43,6 +57,8 @@ pub struct Cell {
     pub twice: u32,
     /// Confirmed orders that were never charged.
     pub unpaid: u32,
+    /// Orders that were charged but never confirmed. No target limits them.
+    pub failed_but_charged: u32,
     /// The median time to confirm an order.
     pub order_ms: u32,
     /// The time within which 95 % were confirmed.
@@ -95,13 +111,23 @@ impl Trial {
             }
             true
         });
-        let finding = judge.breach(&world).map(|breach| blame.explain(breach, &judge, &world));
+        let findings = blame.explain(&judge, &world);
+        let finding = findings.first().map(|it| it.1);
+        let causes = findings.iter().map(|(target, it)| Cause {
+            target: *target,
+            reason: it.trouble.reason,
+            symptom: it.trouble.symptom,
+        });
         let request = finding.map_or(blame.first_order_after_fault, |finding| finding.request);
         let first_confirmed = books::confirmed(&world).iter().next();
         Cell {
             reason: finding.map(|finding| finding.trouble.reason),
             request: request.or(first_confirmed),
-            symptom: finding.map(|finding| finding.trouble.symptom).unwrap_or_default(),
+            causes: causes.collect(),
+            delay: blame.delay(&judge),
+            is_zone_gone: books::is_offline(&world, PRIMARY),
+            incident: self.incident,
+            failed_but_charged: books::failed_but_charged(&world),
             pages: judge.pages,
             orders: judge.orders,
             targets: self.targets,

@@ -1,6 +1,12 @@
 //! The change that cures a reason. A cell's hint and its story both follow from it, so they cannot disagree.
 
-use super::{Choice, Choices, Reason};
+use super::trouble::Symptom;
+use super::{Cause, Cell, Choice, Choices, Incident, RAFT, Reason};
+
+/// A lower limit on the time to confirm leaves no room for a second attempt after a timeout.
+const RETRY_MS: u32 = 1_800;
+/// The same for a third attempt with backoff.
+const BACKOFF_MS: u32 = 8_000;
 
 /// One change of a design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,6 +16,7 @@ pub struct Cure {
 }
 
 /// A choice that helps.
+#[derive(Clone, Copy, PartialEq)]
 struct Remedy {
     choice: Choice,
     /// The values with which it does. The first is the one to suggest.
@@ -17,27 +24,40 @@ struct Remedy {
 }
 
 const SECOND_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[2, 3, 4] };
+const THIRD_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[3, 4] };
+const FOURTH_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[4] };
+const NO_DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[1, 0] };
 const ANY_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[1, 2] };
 const DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[2] };
 const BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[2] };
+const ANY_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[1, 2] };
+const NO_BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[1, 0] };
+const NO_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[0] };
 const KEY: Remedy = Remedy { choice: Choice::Key, values: &[1] };
 const BREAKER_OR_TIMEOUT: Remedy = Remedy { choice: Choice::Payment, values: &[2, 1] };
 const BREAKER: Remedy = Remedy { choice: Choice::Payment, values: &[2] };
 const FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[1] };
 const NO_FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[0] };
 const BOUNDED_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[1] };
+const ENDLESS_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[0] };
 const LARGE_DATABASE: Remedy = Remedy { choice: Choice::Database, values: &[1] };
 const ANY_CACHE: Remedy = Remedy { choice: Choice::Caches, values: &[1, 2] };
 const SECOND_CACHE: Remedy = Remedy { choice: Choice::Caches, values: &[2] };
-const ANY_STANDBY: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2, 1] };
+const ANY_STANDBY: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2, 1, RAFT] };
 const SEMI_OR_SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2] };
 const SEMI: Remedy = Remedy { choice: Choice::Standby, values: &[3] };
+const SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[2, RAFT] };
+const ASYNC: Remedy = Remedy { choice: Choice::Standby, values: &[1, 0] };
+const THREE_COPIES: Remedy = Remedy { choice: Choice::Standby, values: &[RAFT] };
 const FAILOVER: Remedy = Remedy { choice: Choice::Failover, values: &[1] };
 const BACKUP_OF_LOG: Remedy = Remedy { choice: Choice::Backup, values: &[2] };
 const SECOND_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[2, 3] };
 const THIRD_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[3] };
 const FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[1] };
 const NO_FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[0] };
+
+/// What lets a shop bear more load, whatever brings it.
+const CAPACITY: [Remedy; 5] = [ANY_CACHE, SECOND_SERVER, LARGE_DATABASE, THIRD_SERVER, FOURTH_SERVER];
 
 impl Reason {
     /// At least one, in the order in which to try them. Each comes after any that it needs.
@@ -48,7 +68,8 @@ impl Reason {
             Self::NotCopied => &[SEMI_OR_SYNC],
             Self::ChargedTwice => &[KEY],
             Self::NotCharged => &[NO_FALLBACK],
-            Self::Storm | Self::Late => &[BOUNDED_QUEUE],
+            Self::Storm => &[BOUNDED_QUEUE],
+            Self::Late => &[ANY_CACHE, LARGE_DATABASE],
             Self::DeadServer => &[SECOND_SERVER, ANY_CHECKS, BACKOFF],
             Self::NoHealthyServer | Self::WaitsForCache | Self::ServersBusy => &[SECOND_SERVER],
             Self::ZoneOffline => &[SECOND_ZONE, SECOND_SERVER],
@@ -67,26 +88,78 @@ impl Reason {
             Self::TooFewWorkers | Self::TooSlow => &[BOUNDED_QUEUE, BACKOFF, SECOND_SERVER],
         }
     }
+}
 
-    /// What to change next in a design that has failed for this reason: the first remedy that it lacks. If it has them
-    /// all, as in the incident that no design passes, the first one shows where to look.
-    pub fn cure(self, choices: Choices) -> Cure {
-        let remedies = self.remedies();
-        let lacking = remedies.iter().find(|remedy| !remedy.values.contains(&choices.get(remedy.choice)));
-        let remedy = lacking.unwrap_or(&remedies[0]);
-        Cure { choice: remedy.choice, value: remedy.values[0] }
+impl Cell {
+    /// What to change next in the design that it is of. `None` if it passed, or if no change is known to help.
+    pub fn cure(&self, choices: Choices) -> Option<Cure> {
+        self.causes.iter().find_map(|cause| self.cure_of(*cause, choices))
+    }
+
+    /// The first remedy that the design lacks and can take.
+    pub(super) fn cure_of(&self, cause: Cause, choices: Choices) -> Option<Cure> {
+        let is_brief = self.targets.needs_reachable_orders;
+        let remedies = if is_brief { self.remedies_in_brief(cause) } else { cause.reason.remedies().to_vec() };
+        let lacking = remedies.into_iter().filter(|it| !it.values.contains(&choices.get(it.choice)));
+        lacking.map(|it| Cure { choice: it.choice, value: it.values[0] }).find(|cure| cure.applied(choices) != choices)
+    }
+
+    /// A brief has more choices than a level, and its targets rule out some of the usual remedies.
+    fn remedies_in_brief(&self, cause: Cause) -> Vec<Remedy> {
+        use Reason::*;
+        let mut all = Vec::new();
+        if cause.reason == Late && self.delay.is_retried {
+            all.push(if self.targets.allows_slow(RETRY_MS) { NO_BACKOFF } else { NO_RETRIES });
+        }
+        let reason = self.delay.reason.filter(|_| cause.reason == Late).unwrap_or(cause.reason);
+        let minds_orders = self.targets.orders_percent > 0;
+        if cause.symptom == Symptom::FailedChecks && !minds_orders {
+            all.push(NO_DEEP_CHECKS);
+        }
+        all.extend(match reason {
+            Gone | NoMajority if self.is_zone_gone => &[SECOND_ZONE, ANY_STANDBY, FAILOVER, THIRD_ZONE][..],
+            NoMajority | WaitsForStandby if self.incident == Some(Incident::Spares) => &[ASYNC],
+            ServersBusy => &[SECOND_SERVER, ENDLESS_QUEUE],
+            _ => reason.remedies(),
+        });
+        if !matches!(reason, SplitBrain | Deleted | NotCopied | ChargedTwice | NotCharged | Gone | Late | LostMessage) {
+            all.push(BOUNDED_QUEUE);
+            all.extend(CAPACITY);
+        }
+        all.into_iter().filter_map(|remedy| self.within_targets(remedy)).collect()
+    }
+
+    /// What takes the place of a remedy that would miss another target.
+    fn within_targets(&self, remedy: Remedy) -> Option<Remedy> {
+        let targets = self.targets;
+        match (remedy, self.incident) {
+            (BACKOFF, _) if !targets.allows_slow(BACKOFF_MS) => targets.allows_slow(RETRY_MS).then_some(ANY_RETRIES),
+            (FALLBACK, _) if targets.orders_percent == 0 => None,
+            (FALLBACK, Some(Incident::Cards)) if targets.unpaid_max.is_some() => None,
+            (BOUNDED_QUEUE, Some(Incident::Rush)) => None,
+            (SEMI | SEMI_OR_SYNC | ANY_STANDBY, Some(Incident::Encore)) if targets.lost_max.is_some() => {
+                Some(if targets.orders_percent > 0 { THREE_COPIES } else { SYNC })
+            }
+            _ => Some(remedy),
+        }
     }
 }
 
 impl Cure {
+    /// The design with this change, and without what needed the old value.
+    pub fn applied(self, choices: Choices) -> Choices {
+        choices.with(self.choice, self.value).pruned()
+    }
+
     /// The lesson and the story that teach it to somebody with this design.
     pub fn story(self, choices: Choices) -> (&'static str, &'static str) {
         match self.choice {
             Choice::Servers => ("redundancy", "spare"),
+            Choice::Standby if self.value == RAFT => ("raft", "election"),
             Choice::Zones if self.value > 2 => ("raft", "election"),
             Choice::Zones => ("redundancy", "two-of-three"),
             Choice::Checks => ("load-balancing", "health"),
-            // These users retry already. What they lack is the wait.
+            // These users retry already. The cure changes how long they wait.
             Choice::Retries if choices.get(Choice::Retries) > 0 => ("retry", "jitter"),
             Choice::Retries | Choice::Key | Choice::Payment | Choice::Fallback => ("retry", "lost"),
             Choice::Queue => ("retry", "storm"),

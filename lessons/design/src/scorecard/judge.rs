@@ -35,20 +35,16 @@ impl Share {
     }
 }
 
-/// The rule that a run has broken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Breach {
+/// A figure that a run is judged by. JSON names it after the field that has the figure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Target {
     Lost,
-    /// With the first order that was.
-    ChargedTwice {
-        order: u32,
-    },
-    Unserved,
+    ChargedTwice,
+    PagesPercent,
+    OrdersPercent,
     Unpaid,
-    /// With an order that was.
-    Late {
-        order: u32,
-    },
+    SlowMs,
 }
 
 /// Counts what the rules need to know of a run, beside what its last state shows.
@@ -58,7 +54,7 @@ pub struct Judge {
     pub times: OrderTimes,
     pub pages: Share,
     pub orders: Share,
-    first_repeated: Option<u32>,
+    pub first_repeated: Option<u32>,
 }
 
 impl Judge {
@@ -96,23 +92,20 @@ impl Judge {
         }
     }
 
-    /// `None` if the run passes. Of several broken rules, it names a wrong result before a missing one.
-    pub fn breach(&self, world: &ShopWorld) -> Option<Breach> {
-        if !self.targets.allows_lost(self.lost(world)) {
-            Some(Breach::Lost)
-        } else if let Some(order) = self.first_repeated {
-            Some(Breach::ChargedTwice { order })
-        } else if self.misses_pages() || self.misses_orders() {
-            Some(Breach::Unserved)
-        } else if !self.targets.allows_unpaid(books::unpaid(world).count()) {
-            Some(Breach::Unpaid)
-        } else {
-            let slow = self.times.percentile(95);
-            (!self.targets.allows_slow(slow.took_ms)).then_some(Breach::Late { order: slow.order })
-        }
+    /// Empty if the run passes. A wrong result comes before a missing one.
+    pub fn missed(&self, world: &ShopWorld) -> Vec<Target> {
+        let all = [
+            (Target::Lost, !self.targets.allows_lost(self.lost(world))),
+            (Target::ChargedTwice, self.first_repeated.is_some()),
+            (Target::PagesPercent, self.misses_pages()),
+            (Target::OrdersPercent, self.misses_orders()),
+            (Target::Unpaid, !self.targets.allows_unpaid(books::unpaid(world).count())),
+            (Target::SlowMs, !self.targets.allows_slow(self.times.percentile(95).took_ms)),
+        ];
+        all.into_iter().filter_map(|(target, is_missed)| is_missed.then_some(target)).collect()
     }
 
-    /// Whether a cell has a breach now, and will have one however its run goes on.
+    /// Whether a cell misses a target now, and will miss it however its run goes on.
     fn has_failed_for_good(&self, load_max: u32) -> bool {
         self.first_repeated.is_some()
             || self.pages.must_miss_target(self.targets.pages_percent, load_max * (REQUESTS_MAX - ORDERS_MAX))
@@ -129,6 +122,6 @@ impl Trial {
             judge.observe(records);
             !judge.has_failed_for_good(load_max)
         });
-        judge.breach(&world).is_none()
+        judge.missed(&world).is_empty()
     }
 }

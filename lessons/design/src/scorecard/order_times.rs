@@ -41,6 +41,11 @@ impl OrderTimes {
         }
     }
 
+    /// The orders that took longer.
+    pub fn slower_than(&self, ms: u32) -> impl Iterator<Item = u32> {
+        self.confirmed.iter().filter(move |it| it.took_ms > ms).map(|it| it.order)
+    }
+
     /// Zero if no order was confirmed.
     pub fn percentile(&self, percent: usize) -> OrderTime {
         self.confirmed.get(self.confirmed.len() * percent / 100).copied().unwrap_or_default()

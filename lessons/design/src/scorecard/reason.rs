@@ -1,7 +1,7 @@
 //! Why a cell failed, by name and in sentences.
 
 use super::trouble::Symptom;
-use super::{Cell, Choice, Choices};
+use super::{Cause, Cell, Choice, Choices};
 use engine::i18n::{Lang, say};
 use serde::{Deserialize, Serialize};
 
@@ -50,7 +50,7 @@ pub enum Reason {
     TooFewWorkers,
     /// The orders are on a database that is out of reach at the end. Only briefs have this reason and those below.
     Gone,
-    /// Enough was served, but orders took too long.
+    /// Orders took too long.
     Late,
     /// A rush is too much for the servers.
     ServersBusy,
@@ -71,25 +71,118 @@ fn orders(count: u32, kind: &str) -> String {
 }
 
 impl Cell {
-    /// Why it failed, for the design that it is of.
+    /// Why it missed each target, for the design that it is of. What several causes share is said once.
     pub fn explanation(&self, choices: Choices, lang: Lang) -> Option<String> {
-        let reason = self.reason?;
-        if let Some(wrong) = self.wrong_result(choices, lang) {
-            return Some(wrong);
+        let mut all = Vec::new();
+        for (index, cause) in self.causes.iter().enumerate() {
+            if self.reason == Some(Gone) && cause.reason == NoDatabase && self.of_pages(*cause, choices).is_none() {
+                kit::add_once(
+                    &mut all,
+                    say!(lang, "Without a database, too many requests failed.", "没有了数据库，太多请求都失败了。"),
+                );
+            } else if self.causes[..index].iter().all(|it| it.reason != cause.reason) {
+                self.sentences(*cause, choices, lang).into_iter().for_each(|it| kit::add_once(&mut all, it));
+            }
         }
-        let cause = of_servers(reason, choices)
-            .or_else(|| of_load(reason, self.symptom, choices))
-            .or_else(|| of_database(reason, choices));
-        // A brief may forbid the wait that this sentence suggests.
-        let retries = of_retries(reason, choices).filter(|_| self.targets.slow_ms_max.is_none());
-        let sentences = [cause, of_checks(self.symptom), self.of_pages(choices), retries].into_iter().flatten();
-        Some(Vec::from_iter(sentences.map(|(en, zh)| lang.pick(en, zh))).join(lang.pick(" ", "")))
+        self.reason.map(|_| all.join(lang.pick(" ", "")))
+    }
+
+    /// Why it missed one target.
+    pub fn explanation_of(&self, cause: Cause, choices: Choices, lang: Lang) -> String {
+        self.sentences(cause, choices, lang).join(lang.pick(" ", ""))
+    }
+
+    /// Says how many orders failed but were charged, if any did.
+    pub fn charged_failures(&self, lang: Lang) -> Option<String> {
+        let count = Some(self.failed_but_charged).filter(|count| *count > 0)?;
+        Some(match lang {
+            Lang::En if count == 1 => "1 order failed, but was charged.".to_owned(),
+            _ => say!(lang, "{count} orders failed, but were charged.", "有 {count} 笔订单失败了，却已经扣款。"),
+        })
+    }
+
+    fn sentences(&self, cause: Cause, choices: Choices, lang: Lang) -> Vec<String> {
+        let wrong =
+            self.wrong_result(cause.reason, choices, lang).or_else(|| self.of_figure(cause.reason, choices, lang));
+        let words = match cause.reason {
+            Late => vec![Some(of_delay(self.delay.reason)), of_attempts(self.delay.is_retried, choices)],
+            Gone => vec![of_backup(choices)],
+            _ if wrong.is_some() => Vec::new(),
+            reason => vec![
+                of_servers(reason, choices),
+                of_load(reason, cause.symptom, choices),
+                of_database(reason, choices),
+                (reason == NoMajority && self.is_zone_gone && choices.get(Choice::Zones) == 2).then_some((
+                    "Both of the others were in zone A, and went offline with it.",
+                    "另外两个都在可用区 A，随它一起掉线了。",
+                )),
+                of_checks(cause.symptom),
+                self.of_pages(cause, choices),
+                of_retries(reason, choices).filter(|_| {
+                    self.cure_of(cause, choices).is_some_and(|it| it.choice == Choice::Retries && it.value > 0)
+                }),
+            ],
+        };
+        wrong.into_iter().chain(words.into_iter().flatten().map(|(en, zh)| lang.pick(en, zh).to_owned())).collect()
+    }
+
+    /// The reasons that only briefs have, and that come with a figure.
+    fn of_figure(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
+        let lost = if lang == Lang::En { orders(self.lost, "confirmed ") } else { self.lost.to_string() };
+        match reason {
+            Gone => {
+                let (en, zh) = self.why_gone(choices);
+                let why = lang.pick(en, zh);
+                Some(say!(
+                    lang,
+                    "{why} So {lost} out of reach, which counts as lost.",
+                    "{why}结果有 {lost} 笔已确认的订单无法访问，按丢失计算。"
+                ))
+            }
+            Late => Some(say!(
+                lang,
+                "Orders were confirmed too slowly: one in twenty took {} ms or more.",
+                "订单确认得太慢：每二十笔中就有一笔用了至少 {} 毫秒。",
+                self.slow_ms
+            )),
+            _ => None,
+        }
+    }
+
+    fn why_gone(&self, choices: Choices) -> Words {
+        let has_copy = choices.get(Choice::Standby) > 0;
+        if self.is_zone_gone && !has_copy {
+            (
+                "The only database was in zone A, which went offline for good.",
+                "唯一的数据库在可用区 A，而这个可用区永久掉线了。",
+            )
+        } else if self.is_zone_gone && choices.get(Choice::Zones) == 1 {
+            (
+                "Every copy of the database was in zone A, and went offline with it for good.",
+                "数据库的所有副本都在可用区 A，随它一起永久掉线了。",
+            )
+        } else if has_copy && choices.get(Choice::Failover) == 0 && !choices.has_raft() {
+            (
+                "The primary is gone for good, and nothing told the standby to take over.",
+                "主库永久不可用，也没有谁让备库接替它。",
+            )
+        } else if self.is_zone_gone && choices.has_raft() {
+            (
+                "Two of the three databases were in zone A, which went offline for good.",
+                "三个数据库中有两个在可用区 A，而这个可用区永久掉线了。",
+            )
+        } else {
+            (
+                "The database with the orders is gone for good, and no other took over.",
+                "保存订单的数据库永久不可用，也没有别的数据库接替。",
+            )
+        }
     }
 
     /// Where orders may fail, the trouble of the database matters only through what it does to pages.
-    fn of_pages(&self, choices: Choices) -> Option<Words> {
-        let is_of_database = matches!(self.reason?, NoDatabase | WaitsForStandby);
-        if !is_of_database || self.targets.orders_percent > 0 || self.symptom != Symptom::NoFreeWorker {
+    fn of_pages(&self, cause: Cause, choices: Choices) -> Option<Words> {
+        let is_of_database = matches!(cause.reason, NoDatabase | WaitsForStandby);
+        if !is_of_database || self.targets.orders_percent > 0 || cause.symptom != Symptom::NoFreeWorker {
             return None;
         }
         Some(match choices.get(Choice::Queue) {
@@ -104,11 +197,11 @@ impl Cell {
         })
     }
 
-    fn wrong_result(&self, choices: Choices, lang: Lang) -> Option<String> {
+    fn wrong_result(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
         let counted = |count: u32, kind| if lang == Lang::En { orders(count, kind) } else { count.to_string() };
         let (lost, twice, unpaid) =
             (counted(self.lost, "confirmed "), counted(self.twice, ""), counted(self.unpaid, "confirmed "));
-        Some(match self.reason? {
+        Some(match reason {
             SplitBrain if self.lost > self.lost_after_takeover => {
                 let late = counted(self.lost_after_takeover, "confirmed ");
                 let early = self.lost - self.lost_after_takeover;
@@ -157,24 +250,6 @@ impl Cell {
                 lang,
                 "The provider took repeated payments for new ones, so {twice} charged twice.",
                 "支付方把重复的扣款请求当成了新的，结果有 {twice} 笔订单被扣了两次款。"
-            ),
-            Gone if choices.get(Choice::Standby) > 0 && choices.get(Choice::Failover) == 0 && !choices.has_raft() => {
-                say!(
-                    lang,
-                    "The primary is gone for good, and nothing told the standby to take over. So {lost} out of reach, which counts as lost.",
-                    "主库永久不可用，也没有谁让备库接替它。结果有 {lost} 笔已确认的订单无法访问，按丢失计算。"
-                )
-            }
-            Gone => say!(
-                lang,
-                "The database with the orders is gone for good, and no other took over. So {lost} out of reach, which counts as lost.",
-                "保存订单的数据库永久不可用，也没有别的数据库接替。结果有 {lost} 笔已确认的订单无法访问，按丢失计算。"
-            ),
-            Late => say!(
-                lang,
-                "Enough was served, but too slowly: one confirmation in twenty took {} ms or more.",
-                "服务率达标了，但是太慢：每二十笔确认中就有一笔用了至少 {} 毫秒。",
-                self.slow_ms
             ),
             NotCharged => say!(
                 lang,
@@ -324,6 +399,54 @@ fn of_database(reason: Reason, choices: Choices) -> Option<Words> {
     })
 }
 
+/// Why the backup did not save the orders of a database that is gone.
+fn of_backup(choices: Choices) -> Option<Words> {
+    (choices.get(Choice::Backup) > 0).then_some((
+        "The backup survived, but it can only be restored into a working primary.",
+        "备份还在，但它只能恢复到仍在工作的主库里。",
+    ))
+}
+
+/// What met most of the orders that were confirmed too late.
+fn of_delay(reason: Option<Reason>) -> Words {
+    match reason {
+        None => (
+            "The time went into storing each order in the database, and charging it.",
+            "时间花在了把订单存入数据库和扣款上。",
+        ),
+        Some(LostMessage) => ("Their requests or answers were lost on the way.", "它们的请求或答复在路上丢了。"),
+        Some(DeadServer | NoHealthyServer | ZoneOffline) => {
+            ("At first they reached no working server.", "它们起初没能到达可用的服务器。")
+        }
+        Some(SlowProvider) => ("The slow provider held them up.", "缓慢的支付方拖住了它们。"),
+        Some(WaitsForStandby | OldPrimary) => ("The primary was waiting for its standby.", "主库当时在等备库。"),
+        Some(NoDatabase | CutOffServer | SlowFailover | NoLease | NoMajority) => {
+            ("At first their server had no working database.", "它们所在的服务器起初没有可用的数据库。")
+        }
+        Some(Overloaded | DatabaseBusy | DatabaseSmall) => (
+            "The database could not keep up, so they found no free worker.",
+            "数据库处理不过来，它们找不到空闲的工作线程。",
+        ),
+        Some(NoCache | WaitsForCache) => {
+            ("Without a cache, pages kept the workers busy.", "缓存不可用，页面请求占住了工作线程。")
+        }
+        Some(_) => ("The servers had no free worker for them.", "服务器没有空闲的工作线程来处理它们。"),
+    }
+}
+
+fn of_attempts(is_retried: bool, choices: Choices) -> Option<Words> {
+    is_retried.then_some(match choices.get(Choice::Retries) {
+        1 => (
+            "So they needed further attempts, and each failed one can take 1.5 s.",
+            "于是它们需要重试，而每次失败的尝试最多要花 1.5 秒。",
+        ),
+        _ => (
+            "Backoff then made their users wait about 1 s before the second attempt, and 4 s before a third.",
+            "退避又让用户在第二次尝试前等了约 1 秒，第三次之前还要等约 4 秒。",
+        ),
+    })
+}
+
 /// What deep health checks made of the cause.
 fn of_checks(symptom: Symptom) -> Option<Words> {
     (symptom == Symptom::FailedChecks).then_some((
@@ -335,7 +458,7 @@ fn of_checks(symptom: Symptom) -> Option<Words> {
 /// Why a cause that did not last failed so many requests, if backoff is its cure.
 fn of_retries(reason: Reason, choices: Choices) -> Option<Words> {
     // The sentence on lost messages says it already.
-    if reason == LostMessage || reason.cure(choices).choice != Choice::Retries {
+    if reason == LostMessage {
         return None;
     }
     match choices.get(Choice::Retries) {

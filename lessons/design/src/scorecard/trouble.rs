@@ -25,6 +25,14 @@ pub struct Trouble {
     pub symptom: Symptom,
 }
 
+/// Why an order was confirmed late.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Delay {
+    /// `None` if nothing unusual met it.
+    pub reason: Option<Reason>,
+    pub is_retried: bool,
+}
+
 impl From<Reason> for Trouble {
     fn from(reason: Reason) -> Self {
         Self { reason, symptom: Symptom::Direct }

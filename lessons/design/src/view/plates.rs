@@ -45,8 +45,15 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             if twice > 0 {
                 facts.show_as("repeated", trouble("twice", lang.pick("twice", "重复扣款"), twice).on_disk());
             }
-            if books::disk(world, id).declines_cards {
-                facts.show_as("unpaid", trouble("unpaid", lang.pick("unpaid", "未付款"), books::unpaid(world).count()));
+            let failed = if world.last_data_loss().is_none() { books::failed_but_charged(world) } else { 0 };
+            let unpaid = books::unpaid(world).count();
+            if books::disk(world, id).declines_cards && (unpaid > 0 || failed == 0) {
+                facts.show_as("unpaid", trouble("unpaid", lang.pick("unpaid", "未付款"), unpaid));
+            } else if failed > 0 && twice == 0 && books::final_percent(world).is_some() {
+                facts.show_as(
+                    "failed_but_charged",
+                    trouble("failed", lang.pick("failed, but charged", "失败却已扣款"), failed),
+                );
             }
             facts.tint(PAYMENT).show_as("charged", orders(lang.pick("charged", "已扣款")));
         }
@@ -76,13 +83,15 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     }
     let served = match in_all.or(books::served_percent(world)) {
         None => Piece::Words(NOBODY.to_owned()),
+        // A brief has its own targets, so the lamps judge the final share.
+        Some(percent) if in_all.is_some() => Piece::Words(format!("{percent} %")),
         Some(percent @ TARGET_PERCENT..) => Piece::Good(format!("{percent} %")),
         Some(percent) => Piece::Bad(format!("{percent} %")),
     };
-    let label = if in_all.is_some() {
-        lang.pick("final score", "最终服务率")
-    } else {
-        lang.pick("served lately", "近期得到服务")
+    let label = match books::final_percents(world) {
+        Some([pages, orders]) if pages < orders => lang.pick("pages served", "页面服务率"),
+        Some(_) => lang.pick("orders served", "订单服务率"),
+        None => lang.pick("served lately", "近期得到服务"),
     };
     // Only requests that have ended are counted, so the share still looks good while a backlog builds up.
     let is_outdated = in_all.is_none() && books::backlog(world).is_some() && matches!(served, Piece::Good(_));

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod briefs;
+mod causes;
 mod claims;
 mod known;
 mod levels;

@@ -8,6 +8,15 @@ use lesson_design::scorecard::{Cell, Choice, Choices, Incident, Level, Reason, S
 /// The poorest designs need about eight hints for the incident *Zone*.
 const HINTS_MAX: usize = 12;
 
+pub fn random_design(level: Level, random: &mut Random) -> Choices {
+    let mut design = Choices::default();
+    for choice in Choice::all() {
+        let values = level.values(choice);
+        design = design.with(choice, values.start + random.below(values.len() as u64) as u8);
+    }
+    level.restricted(design)
+}
+
 /// A cell, and the level in which a learner meets it.
 #[derive(Clone, Copy)]
 struct Case {
@@ -23,12 +32,7 @@ impl Case {
         let incident = Incident::ALL[number as usize % Incident::ALL.len()];
         let levels = Vec::from_iter(Level::all().filter(|level| level.incidents().contains(&incident)));
         let level = levels[random.below(levels.len() as u64) as usize];
-        let mut design = Choices::default();
-        for choice in Choice::all() {
-            let values = level.values(choice);
-            design = design.with(choice, values.start + random.below(values.len() as u64) as u8);
-        }
-        Self { level, incident, design: level.restricted(design) }
+        Self { level, incident, design: random_design(level, &mut random) }
     }
 
     fn with(self, choice: Choice, value: u8) -> Self {
@@ -96,13 +100,12 @@ fn cured(mut case: Case, mut cell: Cell) -> Option<Case> {
     for _ in 0..HINTS_MAX {
         let Some(reason) = cell.reason else { return Some(case) };
         way += &format!("\n  {}", case.described(&cell));
-        assert!(case.can_fail_for(reason), "the last reason cannot be the cause:{way}");
-        let cure = reason.cure(case.design);
-        let next = case.with(cure.choice, cure.value);
-        if next.design == case.design {
+        assert!(cell.causes.iter().all(|it| case.can_fail_for(it.reason)), "not all of {:?} can be:{way}", cell.causes);
+        let Some(cure) = cell.cure(case.design) else {
             assert_eq!((case.incident, reason), (Incident::Encore, Reason::NotCopied), "no hint is left:{way}");
             return None;
-        }
+        };
+        let next = case.with(cure.choice, cure.value);
         assert!(case.level.refusal(next.design).is_none(), "the level does not offer {cure:?}:{way}");
         case = next;
         cell = case.trial().cell();
@@ -117,10 +120,10 @@ fn in_random_designs_the_reason_is_the_cause_and_the_hints_lead_to_the_cure() {
         let described = case.described(&cell);
         assert_eq!(case.trial().passes(), cell.reason.is_none(), "the grader's verdict differs: {described}");
         let Some(reason) = cell.reason else { continue };
-        let Some(passing) = cured(case, cell) else { continue };
+        let Some(passing) = cured(case, cell.clone()) else { continue };
         // The blamed part matters if the cured design fails without its change. A key is the exception: it always ends
         // double charges, but a later cure may also end the retries that caused them.
-        let blamed = reason.cure(case.design).choice;
+        let blamed = cell.cure(case.design).unwrap().choice;
         let undone = passing.with(blamed, case.design.get(blamed));
         assert!(
             reason == Reason::ChargedTwice || !undone.trial().passes(),
@@ -136,7 +139,7 @@ fn check(design: Choices, incident: Incident, reason: Reason, words: [&str; 2], 
     let case = Case { level: Level::OPEN, incident, design };
     let cell = case.trial().cell();
     let described = case.described(&cell);
-    assert_eq!((cell.reason, reason.cure(design).choice), (Some(reason), hinted), "{described}");
+    assert_eq!((cell.reason, cell.cure(design).unwrap().choice), (Some(reason), hinted), "{described}");
     for (lang, words) in [Lang::En, Lang::Zh].into_iter().zip(words) {
         let why = cell.explanation(design, lang).unwrap();
         assert!(why.contains(words), "`{why}` lacks `{words}`: {described}");

@@ -159,6 +159,7 @@ impl Part {
             Choice::Standby => Self::Standby,
             Choice::Failover | Choice::Fencing => Self::Monitor,
             Choice::Backup => Self::Backup,
+            Choice::Zones if cure.value > 2 => Self::ZoneC,
             Choice::Zones => Self::ZoneB,
         }
     }

@@ -224,7 +224,7 @@ fn a_hint_names_a_part_that_the_next_solution_changes() {
     let mut before = Choices::default();
     for level in Level::all().filter(|level| *level != Level::OPEN) {
         let (incident, solution) = (*level.incidents().last().unwrap(), level.solution());
-        let part = Part::hinted(tested(before, incident).cell.reason.unwrap().cure(before));
+        let part = Part::hinted(tested(before, incident).cell.cure(before).unwrap());
         let is_set = part.settings(level).into_iter().any(|choice| before.get(choice) != solution.get(choice));
         assert!(is_set || part.is_for_sale(level, before) && part.is_in(solution), "{level:?}: {part:?}");
         before = solution;

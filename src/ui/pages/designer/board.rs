@@ -6,7 +6,7 @@ use super::view::coin;
 use super::words::Hint;
 use super::{icons, words};
 use crate::i18n::{Lang, say};
-use crate::lessons::design::scorecard::{Choice, Choices, Incident, Level};
+use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level};
 use crate::ui::model::design::drawing::{Plate, has_sides, is_tall, plates, wires};
 use crate::ui::model::design::part::Part;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -72,12 +72,17 @@ fn Drawing(props: &DrawingProps) -> Html {
 impl Controller {
     pub(super) fn hinted(&self) -> Hint {
         let (editor, open) = (&self.editor, self.editor.open_cell());
-        let failure = |incident: &Incident| Some((editor.latest(*incident)?.cell.reason?, *incident));
+        let failure =
+            |incident: &Incident| Some((editor.latest(*incident).filter(|it| it.cell.reason.is_some())?, *incident));
         match failure(&open).or_else(|| editor.level.incidents().iter().find_map(failure)) {
-            Some((reason, incident)) => match (reason.cure(editor.choices), client(editor.level)) {
+            Some((tested, incident)) => match (tested.cell.cure(editor.choices), client(editor.level)) {
                 (_, Some(client)) => Hint::OfClient(&client.hint),
-                (cure, _) if incident == Incident::Encore && cure.choice == Choice::Standby => Hint::Impossible,
-                (cure, _) => Hint::Cure(cure),
+                (None | Some(Cure { choice: Choice::Standby, .. }), _)
+                    if (editor.level, incident) == (Level::OPEN, Incident::Encore) =>
+                {
+                    Hint::Impossible
+                }
+                (cure, _) => cure.map_or(Hint::NoneLeft, Hint::Cure),
             },
             None if editor.level.affords(editor.choices) => Hint::Nothing,
             None => Hint::Bill,

@@ -7,7 +7,7 @@ use super::progress::{drafts, is_won, next_brief};
 use super::words;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::say;
-use crate::lessons::design::scorecard::{Address, Level};
+use crate::lessons::design::scorecard::{Address, Incident, Level};
 use crate::ui::browser::enrolment;
 use crate::ui::model::route::DESIGN;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -64,12 +64,7 @@ impl Controller {
         Some(html! {
             <div class="outcome outcome--won" data-role="won">
                 <p>{ icon(Sign::Holds) }{ words }</p>
-                if let Some(client) = client(editor.level) {
-                    <div class="outcome__price" data-role="given-up">
-                        <b>{ lang.pick("What it gives up. ", "它放弃了什么：") }</b>{ client.given_up.get(lang) }
-                    </div>
-                    <div class="outcome__price">{ client.against_level_8.get(lang) }</div>
-                }
+                { self.given_up() }
                 { next_brief().filter(|_| next == Some(Level::OPEN)).map(|brief| self.onward(brief, "next-brief")) }
                 { next.map(|next| self.onward(next, "next-level")) }
                 if Level::briefs().last() == Some(editor.level) {
@@ -87,6 +82,30 @@ impl Controller {
                 }
             </div>
         })
+    }
+
+    /// What a winning design does not achieve.
+    fn given_up(&self) -> Html {
+        let lang = self.prefs.lang();
+        let client = client(self.editor.level);
+        let charged = |incident: Incident| {
+            let count = self.editor.fresh(incident)?.failed_but_charged;
+            (count > 0).then(|| say!(lang, "{count} in “{}”", "“{}”中 {count} 笔", incident.name(lang)))
+        };
+        let counts =
+            Vec::from_iter(self.editor.level.incidents().into_iter().filter_map(charged)).join(lang.pick(", ", "，"));
+        let mut words = client.map_or("", |it| it.given_up.get(lang)).to_owned();
+        if !counts.is_empty() {
+            words += &say!(lang, " Orders that failed, but were charged: {counts}.", "失败却已扣款的订单：{counts}。");
+        }
+        html! {
+            <>
+                if !words.is_empty() {
+                    <div class="outcome__price" data-role="given-up"><b>{ lang.pick("What it gives up. ", "它放弃了什么：") }</b>{ words }</div>
+                }
+                if let Some(client) = client { <div class="outcome__price">{ client.against_level_8.get(lang) }</div> }
+            </>
+        }
     }
 
     pub(super) fn onward(&self, next: Level, role: &'static str) -> Html {

@@ -11,7 +11,8 @@ pub fn figure(cell: &Cell, lang: Lang) -> String {
     match cell.reason {
         Some(Reason::NoMajority) => say!(lang, "no majority", "没有多数派"),
         _ if !cell.targets.allows_lost(cell.lost) => say!(lang, "{} lost", "丢失 {} 笔", cell.lost),
-        Some(Reason::ChargedTwice | Reason::NotCharged) => charges(cell, lang),
+        Some(Reason::ChargedTwice) => say!(lang, "{} charged twice", "{} 笔重复扣款", cell.twice),
+        Some(Reason::NotCharged) => charges(cell, lang),
         Some(Reason::Late) => say!(lang, "{} ms", "{} 毫秒", cell.slow_ms),
         _ if cell.targets.orders_percent == 0 => say!(lang, "{} % of pages", "页面 {}%", cell.pages.percent()),
         _ => say!(lang, "{} % served", "服务率 {}%", cell.served_percent()),
@@ -20,9 +21,13 @@ pub fn figure(cell: &Cell, lang: Lang) -> String {
 
 fn charges(cell: &Cell, lang: Lang) -> String {
     match (cell.twice, cell.unpaid) {
+        (0, 0) if cell.failed_but_charged > 0 => say!(lang, "none charged twice", "没有重复扣款"),
         (0, 0) => say!(lang, "each charged once", "每笔只扣一次款"),
         (0, unpaid) => say!(lang, "{unpaid} not charged", "{unpaid} 笔没有扣款"),
-        (twice, _) => say!(lang, "{twice} charged twice", "{twice} 笔重复扣款"),
+        (twice, 0) => say!(lang, "{twice} charged twice", "{twice} 笔重复扣款"),
+        (twice, unpaid) => {
+            say!(lang, "{twice} charged twice, {unpaid} not at all", "{twice} 笔重复扣款，{unpaid} 笔没有扣款")
+        }
     }
 }
 
@@ -71,6 +76,11 @@ pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
                 ~style={format!("--now: {percent}%; --was: {was}%; --target: {target}%")} />
             { losses(cell, lang) }
             { rule(cell.charges_rightly(), charges(cell, lang)) }
+            if cell.failed_but_charged > 0 {
+                <li class="rule rule--warning" data-role="failed-but-charged">
+                    { icon(Sign::Warning) }{ say!(lang, "{} failed, but charged (allowed)", "{} 笔失败却已扣款（允许）", cell.failed_but_charged) }
+                </li>
+            }
             { targets.slow_ms_max.map(|most| rule(targets.allows_slow(slow_ms), slow(most))) }
         </ul>
     }
@@ -82,7 +92,13 @@ pub fn lamps(cell: &Cell, lang: Lang) -> Vec<Lamp> {
     let lamp = |en, zh, is_met| Lamp::new(lang.pick(en, zh), Some(is_met));
     let mut all = vec![lamp("service", "服务率", cell.serves_enough())];
     all.extend(targets.lost_max.map(|_| lamp("storage", "保存订单", targets.allows_lost(cell.lost))));
-    all.push(lamp("payments", "扣款", cell.charges_rightly()));
+    // A tick on "payments" would deny that failed orders were charged.
+    let is_qualified = cell.charges_rightly() && cell.failed_but_charged > 0;
+    all.push(if is_qualified {
+        lamp("none charged twice", "没有重复扣款", true)
+    } else {
+        lamp("payments", "扣款", cell.charges_rightly())
+    });
     all.extend(targets.slow_ms_max.map(|_| lamp("speed", "速度", targets.allows_slow(cell.slow_ms))));
     all
 }

@@ -7,7 +7,7 @@ use super::rules::{figure, rules};
 use super::{icons, words};
 use crate::homework::course::Part;
 use crate::i18n::{Lang, say};
-use crate::lessons::design::scorecard::{Choices, Incident, Level, Reason};
+use crate::lessons::design::scorecard::{Cell, Choice, Choices, Incident, Level};
 use crate::lessons::{self, abouts};
 use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::design::editor::{Tested, Trend};
@@ -27,8 +27,9 @@ pub fn route_to(lesson: &str) -> LessonRoute {
 }
 
 /// The link to the story that teaches the cure. A course that lacks that lesson is left for it.
-pub fn lesson_link(reason: Reason, choices: Choices, lang: Lang) -> Html {
-    let (lesson, story) = reason.cure(choices).story(choices);
+pub fn lesson_link(cell: &Cell, choices: Choices, lang: Lang) -> Html {
+    let Some(cure) = cell.cure(choices) else { return Html::default() };
+    let (lesson, story) = cure.story(choices);
     let Some(about) = abouts().iter().find(|about| about.id == lesson) else { return Html::default() };
     if !is_reachable(lesson) {
         return Html::default();
@@ -37,7 +38,7 @@ pub fn lesson_link(reason: Reason, choices: Choices, lang: Lang) -> Html {
     let (title, story_title) = (about.title.get(lang), lessons::story_title(about, place, lang));
     let words = match story_title == title {
         // The story's title names only its first half.
-        _ if reason == Reason::SlowProvider => {
+        _ if matches!(cure.choice, Choice::Payment | Choice::Fallback) && cure.value > 0 => {
             say!(lang, "Lesson: {title}, on circuit breakers", "相关的课：{title}，讲到熔断器")
         }
         true => say!(lang, "Lesson: {title}", "相关的课：{title}"),
@@ -170,7 +171,7 @@ impl Controller {
                     onclick={ctx.link().callback(move |_| Msg::Watch(incident))}>
                     { icon(Sign::Play) }{ lang.pick("Watch it happen", "看看经过") }
                 </button>
-                { cell.reason.map(|reason| lesson_link(reason, *choices, lang)) }
+                { lesson_link(cell, *choices, lang) }
             </div>
         }
     }

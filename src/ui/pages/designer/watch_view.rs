@@ -44,7 +44,9 @@ fn explanation(incident: Incident, cell: &Cell, choices: Choices, lang: Lang) ->
         <>
             if let Some(remark) = incident.remark(choices, lang) { <p>{ remark }</p> }
             if let Some(why) = cell.explanation(choices, lang) {
-                <p>{ why }{ " " }{ cell.reason.map(|reason| lesson_link(reason, choices, lang)) }</p>
+                <p>{ why }{ " " }{ lesson_link(cell, choices, lang) }</p>
+            } else if let Some(failures) = cell.charged_failures(lang) {
+                <p>{ failures }{ lang.pick(" No target forbids that.", "各项目标都没有禁止这一点。") }</p>
             }
         </>
     }

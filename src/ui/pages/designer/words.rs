@@ -12,6 +12,7 @@ pub enum Hint {
     Bill,
     Nothing,
     Impossible,
+    NoneLeft,
     /// A cure for one incident can be wrong for the client, so a brief has a hint of its own.
     OfClient(&'static Text),
 }
@@ -253,11 +254,14 @@ pub fn needs(need: Need, lang: Lang) -> &'static str {
 fn idea(cure: Cure) -> (&'static str, &'static str) {
     match (cure.choice, cure.value) {
         (Choice::Servers, _) => ("who else could do this server’s work?", "还有谁能分担这台服务器的工作？"),
-        (Choice::Checks, _) => ("how would anybody learn that a server cannot serve?", "怎样才能知道一台服务器已经无法服务？"),
+        (Choice::Checks, _) => ("how would anybody learn whether a server can still serve?", "怎样才能知道一台服务器还能不能服务？"),
+        (Choice::Retries, 0) => ("does this client leave time for a second attempt?", "这位客户留出了再试一次的时间吗？"),
+        (Choice::Retries, 1) => ("how soon must a second attempt come, to be in time?", "第二次尝试要多快发出才来得及？"),
         (Choice::Retries, _) => ("would the same request succeed a little later?", "同一个请求，稍后再发会不会成功？"),
         (Choice::Key, _) => ("how can a repeated payment be told from a new one?", "怎样分辨重复的扣款和新的扣款？"),
         (Choice::Payment, _) => ("is it worth waiting for a call that keeps failing?", "一再失败的调用，还值得等吗？"),
         (Choice::Fallback, _) => ("must an order be paid before it is confirmed?", "订单一定要先付款才能确认吗？"),
+        (Choice::Queue, 0) => ("must a request be refused, if a worker will soon be free?", "工作线程很快就会空出来，还有必要拒绝请求吗？"),
         (Choice::Queue, _) => ("what good is an answer after its user has left?", "用户已经走了，答复还有什么用？"),
         (Choice::Database, _) => ("which part do the workers wait for?", "工作线程都在等哪个部件？"),
         (Choice::Caches, _) => ("what could spare the database the pages?", "什么能替数据库挡下页面请求？"),
@@ -288,6 +292,11 @@ pub fn hint(hint: Hint, lang: Lang) -> String {
         ),
         Hint::OfClient(hint) => say!(lang, "Hint: {}", "提示：{}", hint.get(lang)),
         Hint::Nothing => say!(lang, "Nothing has failed.", "没有未通过的项目。"),
+        Hint::NoneLeft => say!(
+            lang,
+            "No hint is left for this incident. Its targets may be in conflict, or out of reach.",
+            "这种事故没有更多提示了。各项目标可能互相冲突，或者无法达到。"
+        ),
         Hint::Impossible => say!(
             lang,
             "Hint: compare Zone with Encore for each kind of standby.",

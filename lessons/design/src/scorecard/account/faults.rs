@@ -27,6 +27,16 @@ pub fn is_told(input: &Input) -> bool {
 /// `node` is the one that the input struck, if it struck one.
 pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang: Lang) -> String {
     match input {
+        // Both the charge and its receipt are late.
+        Input::Node(_, NodeFault::Slow(late)) if node == crate::protocol::PROVIDER => {
+            let total = kit::session::short(*late + *late);
+            say!(
+                lang,
+                "{} begins to take over {total} for each payment.",
+                "{}处理每次支付的时间开始超过 {total}。",
+                title(node)
+            )
+        }
         Input::Node(_, fault) => of_node(*fault, &title(node), lang),
         Input::Partition(groups) => of_partition(world, groups, title, lang),
         Input::Cut(from, to) => {
