@@ -55,6 +55,10 @@ pub fn every_handler_that_a_lesson_names_is_in_its_source(entry: &Tested) {
     let function = |handler| source.function(handler).unwrap_or_else(|| panic!("{id}: no function `{handler}`"));
     let functions: Vec<_> = handlers.into_iter().map(function).collect();
     // Only a handler that follows a source cites it. One in `mod.rs` may pass on to the functions that do.
-    let is_sourced = functions.iter().any(|function| function.file == "mod" || !function.cites.is_empty());
-    assert!(is_sourced, "{id}: no handler follows a source");
+    let passes_on = functions.iter().any(|function| function.file == "mod");
+    let candidates = if passes_on { source.functions.iter().collect() } else { functions };
+    let is_sourced = candidates.iter().any(|function| !function.cites.is_empty());
+    // The templates cite nothing, and a lesson that was made from one must keep passing.
+    let is_exempt = passes_on && !super::released::is_released(entry);
+    assert!(is_sourced || is_exempt, "{id}: no handler follows a source");
 }

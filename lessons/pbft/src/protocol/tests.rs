@@ -29,6 +29,8 @@ struct Search {
     pbft: Pbft,
     liars: Vec<NodeId>,
     views: u32,
+    /// Changes a liar's new view before a replica gets it. Mending what one check looks at is like leaving that check out.
+    forge: fn(&Pbft, &mut Signed),
     /// The results of [`Search::false_new_views`], by the fingerprint of what they depend on.
     false_new_views: RefCell<BTreeMap<u64, Vec<Signed>>>,
 }
@@ -73,7 +75,13 @@ impl Search {
         let timeout = Micros::from_s(1);
         let variants = variant.into();
         let pbft = Pbft { replicas, waits_for_all: false, votes: true, liars: 0, timeout, variants };
-        Self { pbft, liars: liars.iter().copied().map(NodeId).collect(), views, false_new_views: RefCell::default() }
+        Self {
+            pbft,
+            liars: liars.iter().copied().map(NodeId).collect(),
+            views,
+            forge: |_, _| (),
+            false_new_views: RefCell::default(),
+        }
     }
 
     /// The honest replicas' copies of a vote, and as many of each liar's as could count.
@@ -126,12 +134,13 @@ impl Search {
                 for (changes, value) in
                     lists(&changes, self.pbft.replicas.into()).iter().flat_map(|it| VALUES.map(|value| (it, value)))
                 {
-                    let message = Message::NewView { view, value, changes: changes.clone() };
+                    let mut signed = (liar, Message::NewView { view, value, changes: changes.clone() });
+                    (self.forge)(&self.pbft, &mut signed);
                     let mut after = replica.clone();
                     let sent = sends(id, &mut after, |it, cx| {
-                        self.pbft.on_message(&mut Node::Replica, it, liar, &message, cx)
+                        self.pbft.on_message(&mut Node::Replica, it, signed.0, &signed.1, cx)
                     });
-                    by_effect.insert(fingerprint((after, sent)), (liar, message));
+                    by_effect.insert(fingerprint((after, sent)), signed);
                 }
             }
             by_effect.into_values().collect()
@@ -247,6 +256,23 @@ fn the_search_finds_the_other_variants() {
     ] {
         assert_eq!(Search::new(replicas, variant, &[liar], views).states(), None, "{variant:?}");
     }
+}
+
+fn forge_quorum(pbft: &Pbft, (_, message): &mut Signed) {
+    if let Message::NewView { view: 1, changes, .. } = message {
+        *changes = pbft.replica_ids().map(|from| Change { from, view: 1, proof: None }).collect();
+    }
+}
+
+/// Leaving out the check of the sender alone splits nobody: with a real quorum, a liar can do only what a lying primary can.
+#[test]
+fn without_the_check_of_a_new_views_quorum_its_primary_splits_the_others_and_without_both_checks_any_liar_does() {
+    assert_eq!(Search { forge: forge_quorum, ..Search::new(4, Variant::None, &[2], 2) }.states(), None);
+    let forge = |pbft: &Pbft, signed: &mut Signed| {
+        signed.0 = pbft.primary(1);
+        forge_quorum(pbft, signed);
+    };
+    assert_eq!(Search { forge, ..Search::new(4, Variant::None, &[4], 2) }.states(), None);
 }
 
 /// Whether R1, fresh from its start, accepts B from a new view for view 1 that lists these replicas' changes.

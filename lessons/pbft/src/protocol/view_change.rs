@@ -133,7 +133,7 @@ mod tests {
     use super::*;
     use crate::protocol::Proof;
 
-    /// The exhaustive search has two views, in which proofs cannot differ.
+    /// The exhaustive search has two views, and a choice between proofs of different views matters only from the third on.
     #[test]
     fn the_proof_of_the_highest_view_decides() {
         let change = |proof| Change { from: NodeId(1), view: 2, proof };
