@@ -108,3 +108,30 @@ fn an_example_that_few_have_replaced_is_unclear() {
     marks(zip_of(&files), &[]).stops(UNCLEAR);
     marks(zip_of(&files), &["--ignore-shared-runs"]).totals("Ada 1; Bo 0; Cy 0; Di 0; Ed 0");
 }
+
+/// Grades a table in which `#1` and `#2` stand for two designs that win level 1.
+fn designs(table: &str) -> Printed {
+    const FIRST: &str = "https://example.org/#/lesson/design?run=2.JXPnkyXJsQkAIAxE0VzQaGnhAA6niI2Nc7iDo0qSg1ccX_o4a-7K5GNjLwCJMpUIhkeY9q6oDw";
+    const SECOND: &str = "https://example.org/#/lesson/design?run=2.gbhjqC3JwQ0AEBBE0Z0Ny9FBAYoj4uKiDj0oVayd5B0mX2pbo8_M9MdKnwMCRUoebBWqnC3PBQ";
+    let table = table.replace("#1", FIRST).replace("#2", SECOND);
+    Printed::of(&["-", "--course", "l=design:level-1&v=1", "--marks"], table.as_bytes())
+}
+
+#[test]
+fn a_second_design_does_not_make_the_first_the_questions() {
+    for seconds in [["#2", "", ""], ["#2", "#2", ""], ["This wins too #2", "#2", "#2"]] {
+        let [a, b, c] = seconds;
+        designs(&format!("Name,Cheapest winning design,Another\nAda,#1,{a}\nBo,#1,{b}\nCy,#1,{c}\nDi,#1,"))
+            .totals("Ada 1; Bo 1; Cy 1; Di 1");
+    }
+}
+
+#[test]
+fn a_design_that_may_be_the_teachers_is_asked_about() {
+    designs("Name,Paste the correct answer,Another\nAda,#1,#2\nBo,#1,#2\nCy,#1,").stops(UNCLEAR);
+    designs("Name,Malli,Your answer\nAda,#1,#2\nBo,#1,#2\nCy,#1,").stops(UNCLEAR);
+    designs("Name,Teacher's solution,Response 1\nAda,#1,#2\nBo,#1,#2\nCy,#1,").totals("Ada 1; Bo 1; Cy 0");
+    designs("Name,Example,Yours\nAda,#1,#2\nBo,#1,#2\nCy,#1,").stops(UNCLEAR);
+    designs("Name,Student ID,Paste the correct answer\nAda,s101,#1\nBo,s102,#1\nCy,s103,#1").stops(UNCLEAR);
+    designs("Name,Model answer,Your answer\nAda,#1,#1\nBo,#1,#2\nCy,#1,").totals("Ada 1; Bo 1; Cy 0");
+}

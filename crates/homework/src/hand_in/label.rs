@@ -9,6 +9,9 @@ const MODEL_ANSWER: &str = "correct answer|right answer|model answer|sample answ
     正确答案|参考答案|标准答案|示例答案|正確答案|參考答案|標準答案|musterlösung|musterantwort|richtige antwort|\
     réponse correcte|bonne réponse|corrigé|respuesta correcta|respuesta modelo|resposta correta|risposta corretta|\
     правильный ответ|正解|模範解答|정답|모범 답안";
+/// What they call a run that is shown for illustration.
+const EXAMPLE: &str = "example|sample|demo|watch|reference|teacher|instructor|\
+    教师|老师|示例|例子|例如|范例|演示|参考|beispiel|exemple|ejemplo";
 /// Words that ask for a student's answer, or announce it, and say no more.
 const PLAIN: &str = "a|an|the|here|is|are|for|of|to|my|our|your|s|student|answer|answers|response|link|links|run|runs|\
     task|tasks|exercise|homework|submission|field|online|text|paste|please|\
@@ -40,6 +43,12 @@ impl Label {
     /// Whether the words call the link a model answer.
     pub fn names_model_answer(&self) -> bool {
         self.links_before == 0 && MODEL_ANSWER.split('|').any(|words| self.words.contains(words))
+    }
+
+    pub(crate) fn names_example(&self) -> bool {
+        let is_there =
+            |word: &str| self.words.split(' ').any(|own| own == word || !word.is_ascii() && own.contains(word));
+        EXAMPLE.split('|').any(is_there)
     }
 
     /// Whether there are no words but those that stand before any student's answer.

@@ -9,6 +9,8 @@ use crate::hand_in::{Doubt, Remedy};
 use crate::identity::class::Class;
 use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
+use engine::sim::Micros;
+use kit::session::script_of;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many of a student's runs for one task are compared with a shared one.
@@ -45,6 +47,8 @@ struct Survey<'a> {
     expected: BTreeSet<&'a str>,
     /// The words before links that at most half of the class has. Answers stand there.
     answer_words: BTreeSet<&'a str>,
+    /// Whether some link stands after words that only ask for an answer.
+    has_answer_place: bool,
 }
 
 impl<'a> Survey<'a> {
@@ -67,7 +71,8 @@ impl<'a> Survey<'a> {
         let is_rare = |link: &&str| !survey.is_most(survey.holders[*link].len());
         let answered = survey.places.iter().filter(|(_, links)| links.keys().any(is_rare));
         let answer_words = answered.map(|(&label, _)| label.words.as_str()).collect();
-        Self { answer_words, ..survey }
+        let has_answer_place = survey.places.keys().any(|it| it.is_plain() && !it.words.is_empty());
+        Self { answer_words, has_answer_place, ..survey }
     }
 
     fn is_most(&self, count: usize) -> bool {
@@ -106,8 +111,11 @@ impl<'a> Survey<'a> {
         }
         let present = links.values().flatten().collect::<BTreeSet<_>>().len();
         let answered = self.answered_elsewhere(label, links);
+        let is_expected = links.keys().all(|link| self.expected.contains(*link));
         if label.names_model_answer() {
-            return if is_repeated && self.is_most(present) {
+            // "Paste the correct answer" may itself head the place for answers.
+            let may_be_answers = is_expected && !self.has_answer_place;
+            return if is_repeated && self.is_most(present) && !may_be_answers {
                 Owner::Question
             } else if is_repeated || answered > 0 || self.authors.len() < CROWD_MIN {
                 Owner::Unclear
@@ -115,12 +123,15 @@ impl<'a> Survey<'a> {
                 Owner::Students
             };
         }
-        if label.is_plain() {
+        // Where a task has few answers, a second answer alone says nothing about whose the first is.
+        if label.is_plain() || is_expected && !label.names_example() && !self.has_answer_place {
             return Owner::Students;
         }
         let most = counts().max().unwrap_or(0);
         if are_many(answered, present) {
-            return if self.is_most(most) && !label.is_signed { Owner::Question } else { Owner::Unclear };
+            let may_coincide = is_expected || links.keys().any(|link| is_made_at_start(link));
+            let is_certain = !may_coincide || label.names_example() && self.has_answer_place;
+            return if self.is_most(most) && !label.is_signed && is_certain { Owner::Question } else { Owner::Unclear };
         }
         let is_suspect = match answered {
             0 => self.is_nearly_all(most) && !self.looks_copied(label, links),
@@ -152,10 +163,12 @@ impl<'a> Survey<'a> {
     /// places need not show whose they are.
     fn superfluous(&self) -> BTreeSet<&'a str> {
         let mut links = BTreeSet::new();
-        for (link, holders) in self.holders.iter().filter(|it| self.is_nearly_all(it.1.len())) {
+        for (link, holders) in
+            self.holders.iter().filter(|it| self.is_nearly_all(it.1.len()) && !self.expected.contains(*it.0))
+        {
             let answered = holders.iter().filter(|author| !self.alternatives(**author, link).is_empty());
             let is_apart = holders.iter().any(|author| self.has_answer_apart(*author, link));
-            if are_many(answered.count(), holders.len()) || is_apart && !self.expected.contains(*link) {
+            if are_many(answered.count(), holders.len()) || is_apart {
                 links.insert(*link);
             }
         }
@@ -184,6 +197,11 @@ impl<'a> Survey<'a> {
         }
         suspects
     }
+}
+
+/// Whether all acts of a run came before its clock started. Honest students who press the same buttons then have one link.
+fn is_made_at_start(link: &str) -> bool {
+    script_of(link).is_ok_and(|script| script.0.iter().all(|act| act.at == Micros::ZERO))
 }
 
 /// Whether so many of these students are more than a few who handed in a second try.

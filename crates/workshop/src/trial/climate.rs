@@ -150,6 +150,9 @@ const RELIVED: Climate = Climate { aim: Some(Aim::Clock), twist: Some(Twist::Unl
 const SWARM: Climate = Climate { aim: Some(Aim::Swarm), ..MILD };
 const DELAYS: Climate = Climate { aim: Some(Aim::Delays), ..MILD };
 const TAKEOVER: Climate = Climate { aim: Some(Aim::Takeover), ..MILD };
+const SECOND_VOTE: Climate = Climate { aim: Some(Aim::SecondVote), ..MILD };
+const OLD_VOTES: Climate = Climate { aim: Some(Aim::OldVotes), ..MILD };
+const TIED_WRITES: Climate = Climate { aim: Some(Aim::TiedWrites), ..MILD };
 const REBORN: Climate = Climate { aim: Some(Aim::Lives(Meanwhile::Nothing)), ..MILD };
 const REBORN_OUTBID: Climate = Climate { aim: Some(Aim::Lives(Meanwhile::Outbid)), ..MILD };
 const REBORN_BEHIND: Climate = Climate { aim: Some(Aim::Lives(Meanwhile::Decision)), ..MILD };
@@ -228,21 +231,27 @@ pub const SECOND_FOR_RAFT: SecondClimates = &[
     Some(SWARM), Some(on_five(DELAYS)),
 ];
 
-/// Some seeds have a short run on a very fast network, which stages one mistake. There too, progress is not judged.
+/// Some seeds have a short run, mostly on a very fast network, which stages one mistake. There too, progress is not judged.
 pub type ShortClimates = &'static [Option<Climate>];
 
-pub const SHORT_FOR_ELECTION: ShortClimates = &[None, None, None, None, Some(REBORN_BEHIND)];
+#[rustfmt::skip]
+pub const SHORT_FOR_ELECTION: ShortClimates = &[
+    None, Some(SECOND_VOTE), None, None, Some(REBORN_BEHIND), None, None, None, None, Some(REBORN_BEHIND),
+];
 pub const SHORT_FOR_COMMIT: ShortClimates = &[None, None, None, None, Some(REBORN)];
 #[rustfmt::skip]
 pub const SHORT_FOR_REGISTER: ShortClimates = &[
-    None, Some(TAKEOVER), None, Some(REBORN_BEHIND), None, Some(REBORN), None,
+    None, Some(TAKEOVER), Some(TIED_WRITES), Some(REBORN_BEHIND), None, Some(REBORN), None,
 ];
 #[rustfmt::skip]
 pub const SHORT_FOR_PAXOS: ShortClimates = &[
-    None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_BEHIND),
+    None, Some(on_five(OLD_VOTES)), Some(REBORN_OUTBID), None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_BEHIND),
+    None, Some(OLD_VOTES), Some(REBORN_OUTBID), None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_BEHIND),
 ];
 #[rustfmt::skip]
 pub const SHORT_FOR_RAFT: ShortClimates = &[
-    Some(TAKEOVER), None, Some(TAKEOVER), Some(REBORN_BEHIND), Some(TAKEOVER), None, Some(TAKEOVER), None,
+    Some(TAKEOVER), Some(SECOND_VOTE), Some(TAKEOVER), Some(REBORN_BEHIND), Some(TAKEOVER), None, Some(TAKEOVER), None,
     Some(on_five(TAKEOVER)),
+    Some(TAKEOVER), Some(on_five(story(&reigns::SHORTENED))), Some(TAKEOVER), Some(REBORN_BEHIND), Some(TAKEOVER), None,
+    Some(TAKEOVER), None, Some(on_five(TAKEOVER)),
 ];

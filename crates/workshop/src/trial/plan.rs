@@ -128,7 +128,7 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
                 // The last client is left for the hunter's reads.
                 return draw.adds(assignment.clients - 1, DELAYS_MS);
             }
-            Aim::Takeover | Aim::Lives(_) => {
+            Aim::Takeover | Aim::Lives(_) | Aim::SecondVote | Aim::OldVotes | Aim::TiedWrites => {
                 // The hunter makes the requests.
                 draw.put(0, Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(HOP))));
                 return draw.stop(SHORT_MS);

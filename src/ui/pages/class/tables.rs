@@ -1,7 +1,7 @@
 //! The tables of marks and of hand-ins. Each draws one page of its rows.
 
 use super::results::Graded;
-use crate::homework::briefs::SetBrief;
+use crate::homework::briefs::{SetBrief, Wording, is_brief};
 use crate::homework::check::Checked;
 use crate::homework::marks::{Mark, Marks};
 use crate::i18n::{Lang, say};
@@ -43,8 +43,9 @@ pub struct Props {
 /// The title of `lesson/task`.
 pub fn task_title(task: &str, set: &[SetBrief], lang: Lang) -> AttrValue {
     let (lesson, id) = task.split_once('/').unwrap_or_default();
-    if let Some(brief) = set.iter().find(|it| it.task == id) {
-        return briefs::title(brief, lang).into();
+    if is_brief(id) {
+        let unnamed = SetBrief { task: id.to_owned(), wording: Wording::default() };
+        return briefs::title(set.iter().find(|it| it.task == id).unwrap_or(&unnamed), lang).into();
     }
     if let Some(listed) = workshop::LISTED.iter().find(|it| (lesson, id) == (workshop::ID, it.id)) {
         return listed.title.get(lang).into();
@@ -113,6 +114,16 @@ pub fn MarksTable(props: &Props) -> Html {
     }
 }
 
+/// A note on a task begins with the task's id, which heads its column in a file. The page shows the title instead.
+fn with_title(note: &str, shown: &Shown) -> String {
+    let (task, rest) = note.split_at(note.find([':', '：']).unwrap_or(0));
+    if shown.marks.tasks.iter().any(|it| it == task) {
+        format!("{}{rest}", task_title(task, &shown.briefs, shown.lang))
+    } else {
+        note.to_owned()
+    }
+}
+
 fn mark_row(shown: &Shown, mark: &Mark) -> Html {
     let cell = |at: &Option<usize>| {
         let Some(at) = *at else {
@@ -127,7 +138,7 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
             <th scope="row">{ &mark.name }</th>
             <td class="marks__total">{ mark.total }</td>
             { for mark.hand_ins.iter().map(cell) }
-            <td class="marks__notes">{ for mark.notes.iter().take(ROWS_MAX).map(|note| html! { <p>{ note }</p> }) }</td>
+            <td class="marks__notes">{ for mark.notes.iter().take(ROWS_MAX).map(|note| html! { <p>{ with_title(note, shown) }</p> }) }</td>
         </tr>
     }
 }
@@ -163,7 +174,7 @@ pub fn HandIns(props: &Props) -> Html {
         html! {
             <tr {class} data-solved={grade.solved.to_string()}>
                 <th scope="row">{ name }</th>
-                <td>{ to_run(one, html! { <code translate="no">{ task }</code> }, lang) }</td>
+                <td>{ to_run(one, html! { <span title={task.clone()}>{ task_title(&task, &shown.briefs, lang) }</span> }, lang) }</td>
                 <td class="grade__light">{ icon(sign) }{ word }</td>
                 <td class="marks__notes">{ why }</td>
                 <td>{ steps }</td>

@@ -9,10 +9,13 @@ mod clock;
 mod delays;
 mod echo;
 mod lives;
+mod old_votes;
 mod outage;
 pub mod reigns;
+mod second_vote;
 mod swarm;
 mod takeover;
+mod tied_writes;
 
 pub use ballots::{Odds, Reach};
 pub use blows::Prey;
@@ -25,7 +28,7 @@ use crate::rules::copies_a_message;
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Payload, Random, Record, What, World};
 
-/// The delay of every message in the runs of [`Aim::Takeover`] and [`Aim::Lives`].
+/// The delay of every message in a short run.
 pub const HOP: Micros = Micros::from_ms(1);
 /// In those runs, how long the first request waits for the servers' first messages.
 const OPENING: Micros = Micros::from_ms(60);
@@ -55,6 +58,12 @@ pub enum Aim {
     Takeover,
     /// A server restarts, asks again, and gets the replies of its former life.
     Lives(Meanwhile),
+    /// A server stands for a term that has had its leader.
+    SecondVote,
+    /// A proposer hears of votes for the chosen value and for an older one.
+    OldVotes,
+    /// Two writes of one client, or at one server, do not learn of each other.
+    TiedWrites,
 }
 
 impl Aim {
@@ -69,6 +78,9 @@ impl Aim {
             Self::Ballots(odds) => Box::new(ballots::Ballots::new(odds, random)),
             Self::Reigns(story) => Box::new(reigns::Reigns::new(story, random, servers)),
             Self::Takeover => Box::new(takeover::Takeover::new(random, servers)),
+            Self::SecondVote => Box::new(second_vote::SecondVote::new(random, servers)),
+            Self::OldVotes => Box::new(old_votes::OldVotes::new(random, servers)),
+            Self::TiedWrites => Box::new(tied_writes::TiedWrites::new(random, servers)),
             Self::Lives(meanwhile) => Box::new(lives::Lives::new(meanwhile, random)),
         }
     }

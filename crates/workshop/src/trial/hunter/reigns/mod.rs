@@ -6,7 +6,7 @@
 mod stories;
 
 pub use stories::{
-    ANY, FIGURE_8, LATE_APPEND, LATE_VOTE, LEFTOVERS, LONG_LOG, LONG_TAIL, MINORITY, OVERWRITTEN, Story,
+    ANY, FIGURE_8, LATE_APPEND, LATE_VOTE, LEFTOVERS, LONG_LOG, LONG_TAIL, MINORITY, OVERWRITTEN, SHORTENED, Story,
 };
 
 use super::{Hunter, Step, keep_a_copy};

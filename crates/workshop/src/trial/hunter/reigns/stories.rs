@@ -132,3 +132,9 @@ pub static LATE_APPEND: Story = Story { servers: 3, stale: Some(Stale::Appends),
 pub static LATE_VOTE: Story = Story { servers: 3, stale: Some(Stale::Votes), reigns: &[
     reign(A, NOBODY, B | C, 1), reign(B, C, C, 2), reign(A, C, C, 2),
 ] };
+
+/// C's entries are overwritten by fewer, and it never restarts. Then B must not count C for the indexes that it once had.
+#[rustfmt::skip]
+pub static SHORTENED: Story = Story { servers: 5, stale: None, reigns: &[
+    reign(A, NOBODY, C, 3), reign(B, D | E, C, 1).pausing(C), reign(B, NOBODY, D, 2), reign(C, A | E, A | E, 3),
+] };

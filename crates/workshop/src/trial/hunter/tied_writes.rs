@@ -1,0 +1,64 @@
+//! A write is stored only on its own server, and a second write does not learn of it. If both get the same stamp, no server
+//! ever takes the other's value, and reads from one server after another go back and forth.
+
+use super::{AFTER_ANSWER, Hunter, OPENING, Step, chance};
+use engine::explore::Planned;
+use engine::sim::{Input, MessageFault, NodeId, Random};
+
+/// So many reads take turns between the two servers.
+const READS: u16 = 4;
+/// A run is given up after so many messages between servers, since some programs send as fast as the network delivers.
+const MESSAGES_MAX: usize = 200;
+
+pub struct TiedWrites {
+    /// The server of the first write, and another.
+    servers: [NodeId; 2],
+    /// Whether the writes have the same client. Otherwise they have the same server.
+    is_one_client: bool,
+    has_begun: bool,
+    /// Whether the first write has reached its second phase.
+    is_stored: bool,
+    answers: u16,
+    messages: usize,
+}
+
+impl TiedWrites {
+    pub fn new(mut random: Random, servers: u16) -> Self {
+        let first = random.below(servers.into()) as u16;
+        Self {
+            servers: [first, (first + 1) % servers].map(NodeId),
+            is_one_client: chance(&mut random, 50),
+            has_begun: false,
+            is_stored: false,
+            answers: 0,
+            messages: 0,
+        }
+    }
+}
+
+impl Hunter for TiedWrites {
+    fn after(&mut self, step: &Step<'_>) -> Vec<Planned> {
+        let [first, other] = self.servers;
+        let client = |index| NodeId(step.assignment().servers + index);
+        self.messages += usize::from(step.heard().is_some());
+        if !self.has_begun {
+            self.has_begun = true;
+            // A client makes its second request once it has given up its first.
+            let (writer, server) = if self.is_one_client { (client(0), other) } else { (client(1), first) };
+            return vec![step.write(OPENING, client(0), first, 1), step.write(OPENING, writer, server, 2)];
+        }
+        if step.served().is_some() {
+            self.answers += 1;
+            return vec![step.read(AFTER_ANSWER, client(2), self.servers[usize::from(self.answers % 2)])];
+        }
+        let stores = !self.is_stored && step.heard().is_some() && step.broadcast().is_some_and(|it| it.from == first);
+        self.is_stored |= stores;
+        let is_hidden = stores || self.is_stored && self.is_one_client && self.answers == 0;
+        let lost = step.sent().filter(|it| is_hidden && it.from == first && it.to != first);
+        step.at_once(lost.map(|it| Input::Message(it.id, MessageFault::Drop)).collect())
+    }
+
+    fn is_done(&self) -> bool {
+        self.answers > READS || self.messages > MESSAGES_MAX
+    }
+}
