@@ -30,6 +30,29 @@ export default {
     await lesson.until({ digest });
   },
 
+  async 'a clicker goes on after a click on the timeline, a node or the tray, and closes the code'(visits) {
+    const lesson = await visits.visit({ ...LAPTOP, clock: true, path: '#/lesson/retry?story=lost&card=known-key&lecture=1' });
+    const { page } = lesson;
+    await page.locator('.hall__caption strong').waitFor();
+    await page.locator('.timeline__track').click({ position: { x: 150, y: 10 } });
+    const before = await lesson.status();
+    for (let press = 0; press < 3; press++) {
+      await page.keyboard.press('PageDown');
+      await lesson.skip(500);
+    }
+    assert.ok((await lesson.status()).step > before.step);
+    for (const [open, selector, key] of [
+      [() => page.keyboard.press('q'), '.code dialog', 'ArrowRight'],
+      [() => page.locator('.stage .node').first().click(), '.menu', 'PageDown'],
+      [() => page.keyboard.press('t').then(() => page.locator('.tray [data-list=nodes] button').first().click()), '.tray', 'ArrowRight'],
+    ]) {
+      await open();
+      await page.locator(selector).waitFor();
+      await page.keyboard.press(key);
+      await page.locator(selector).waitFor({ state: 'detached' });
+    }
+  },
+
   async 'presenter mode survives a reload, until it is ended'(visits) {
     const lesson = await presented(visits);
     const { page } = lesson;

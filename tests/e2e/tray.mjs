@@ -220,6 +220,18 @@ export default {
     assert.deepEqual(await counts(CUTS, `.link--cut[aria-label*="${name}"]`, '.side-box'), [own, own, 0]);
   },
 
+  async "a finger's stroke may begin on a node"(visits) {
+    const lesson = await visits.visit({ ...PHONE, clock: true, path: '#/lesson/raft?play=1' });
+    await lesson.loaded();
+    const { x, y, height } = await lesson.thing('node-0').boundingBox();
+    const screen = await lesson.context.newCDPSession(lesson.page);
+    const touch = (type, ...touchPoints) => screen.send('Input.dispatchTouchEvent', { type, touchPoints });
+    await touch('touchStart', { x: x + 12, y: y + height - 4 });
+    for (const right of [40, 80, 160]) await touch('touchMove', { x: x + right, y: y + height + 4 });
+    await touch('touchEnd');
+    await lesson.page.locator(SIDES).waitFor();
+  },
+
   async 'by keyboard, each list is one stop of Tab, the focus survives acts, and Escape gives it back'(visits) {
     const lesson = await open(visits, TWO_VIEWS);
     const { page } = lesson;

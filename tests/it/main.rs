@@ -30,6 +30,7 @@ mod history;
 mod hostile;
 mod hunt;
 mod listed;
+mod newer_acts;
 mod partitions;
 mod playground;
 mod prose;

@@ -2,7 +2,7 @@
 //!
 //! In a course's address they are `b=TASK:TITLE:STORY;…`, with the teacher's words percent-encoded.
 
-use crate::query::{decoded, encoded};
+use crate::query::{decoded, encoded, pack, unpack};
 use crate::syntax::is_name;
 
 /// The lesson that they belong to.
@@ -24,8 +24,22 @@ pub struct Wording {
 impl Wording {
     /// `None` if either is damaged or too long.
     pub fn decoded(title: &str, story: &str) -> Option<Self> {
-        let read = |text, chars_max| decoded(text).filter(|text| text.chars().count() <= chars_max);
-        Some(Self { title: read(title, TITLE_CHARS_MAX)?, story: read(story, STORY_CHARS_MAX)? })
+        Self::of(&[decoded(title)?, decoded(story)?])
+    }
+
+    /// `None` unless these are a title and a story within their limits.
+    pub(crate) fn of(texts: &[String]) -> Option<Self> {
+        let [title, story] = texts else { return None };
+        let fits = title.chars().count() <= TITLE_CHARS_MAX && story.chars().count() <= STORY_CHARS_MAX;
+        fits.then(|| Self { title: title.clone(), story: story.clone() })
+    }
+
+    pub fn packed(&self) -> String {
+        pack(&[&self.title, &self.story])
+    }
+
+    pub fn unpack(packed: &str) -> Option<Self> {
+        Self::of(&unpack(packed)?)
     }
 }
 

@@ -1,9 +1,31 @@
 //! The query of an address: its values, and the percent-encoding of texts in it.
 
+use kit::session::{seal_link, unseal_link};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// All but the unreserved characters of RFC 3986. Stored course addresses depend on this set.
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+
+/// Some learning platforms refuse a longer link.
+#[doc(hidden)]
+pub const PORTABLE_CHARS_MAX: usize = 2_000;
+/// A longer query is packed. The rest of a portable link is left for the site's address.
+const PLAIN_CHARS_MAX: usize = PORTABLE_CHARS_MAX - 200;
+
+/// The plain form of a query, which earlier releases read too, unless it is long and the packed one is shorter.
+#[doc(hidden)]
+pub fn plain_or_packed(plain: String, packed: impl FnOnce() -> String) -> String {
+    (plain.len() > PLAIN_CHARS_MAX).then(packed).filter(|packed| packed.len() < plain.len()).unwrap_or(plain)
+}
+
+/// Compresses texts as a run's link is. Percent-encoding takes nine characters for a Chinese one.
+pub(crate) fn pack(texts: &[&str]) -> String {
+    seal_link(&postcard::to_allocvec(texts).expect("texts always serialise"))
+}
+
+pub(crate) fn unpack(packed: &str) -> Option<Vec<String>> {
+    postcard::from_bytes(&unseal_link(packed).ok()?).ok()
+}
 
 /// The value of a key in a query; an empty one counts as absent.
 pub fn value<'a>(query: &'a str, key: &str) -> Option<&'a str> {

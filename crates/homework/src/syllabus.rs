@@ -3,12 +3,13 @@
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
 //! assignments to program, `b=` the briefs, `my=` the teacher's own stories, and `do=` the instructions.
-//! They stand before the course's own query, whose version comes last.
+//! In a long address, `words=` has the instructions and each brief's title and story instead, compressed.
+//! They all stand before the course's own query, whose version comes last.
 
-use crate::briefs::{self, SetBrief};
+use crate::briefs::{self, SetBrief, Wording};
 use crate::course::{Chosen, Course, Trouble};
 use crate::marks::Rules;
-use crate::query::{decoded, encoded, value};
+use crate::query::{decoded, encoded, pack, plain_or_packed, unpack, value};
 use crate::replay::check::Checked;
 use crate::syntax::is_name;
 use kit::entry::Entry;
@@ -68,7 +69,7 @@ impl Syllabus {
             return Err(Trouble::Damaged);
         }
         let hides_solutions = value(query, "hide").is_some();
-        let briefs = value(query, "b").map_or(Some(Vec::new()), briefs::read).ok_or(Trouble::Damaged)?;
+        let briefs = read_briefs(query).ok_or(Trouble::Damaged)?;
         let own_stories = value(query, "my").map_or(Some(Vec::new()), read_packed).ok_or(Trouble::Damaged)?;
         let instructions = Self::instructions_of(query).ok_or(Trouble::Damaged)?;
         Ok(Self {
@@ -86,7 +87,11 @@ impl Syllabus {
     /// The instructions alone; `None` if they are damaged.
     #[doc(hidden)]
     pub fn instructions_of(query: &str) -> Option<String> {
-        decoded(value(query, "do").unwrap_or_default()).filter(|text| text.chars().count() <= INSTRUCTIONS_CHARS_MAX)
+        let text = match value(query, "words") {
+            Some(packed) => unpack(packed)?.into_iter().next(),
+            None => decoded(value(query, "do").unwrap_or_default()),
+        };
+        text.filter(|text| text.chars().count() <= INSTRUCTIONS_CHARS_MAX)
     }
 
     /// The briefs that it sets in one of its lessons.
@@ -133,6 +138,18 @@ impl Syllabus {
 
     /// The inverse of [`Syllabus::read`].
     pub fn query(&self) -> String {
+        plain_or_packed(self.plain_query(), || {
+            let of_briefs = self.briefs.iter().flat_map(|it| [&*it.wording.title, &it.wording.story]);
+            let texts = Vec::from_iter([self.instructions.trim()].into_iter().chain(of_briefs));
+            let mut bare = Self { instructions: String::new(), ..self.clone() };
+            bare.briefs.iter_mut().for_each(|it| it.wording = Wording::default());
+            format!("words={}&{}", pack(&texts), bare.plain_query())
+        })
+    }
+
+    /// The query without `words=`, as release 0.1.5 wrote it.
+    #[doc(hidden)]
+    pub fn plain_query(&self) -> String {
         let is_taken = |lesson: &str| self.course.lessons.iter().any(|one| one.lesson == lesson);
         let stories = self.stories.iter().filter(|(lesson, _)| is_taken(lesson));
         let stories = stories.map(|(lesson, names)| format!("{lesson}:{}", names.join(",")));
@@ -211,6 +228,16 @@ fn read_assignments(list: &str) -> Option<Vec<String>> {
     (distinct.len() == ids.len()).then_some(ids)
 }
 
+fn read_briefs(query: &str) -> Option<Vec<SetBrief>> {
+    let mut all = value(query, "b").map_or(Some(Vec::new()), briefs::read)?;
+    if let Some(packed) = value(query, "words") {
+        for (brief, texts) in all.iter_mut().zip(unpack(packed)?.get(1..)?.chunks(2)) {
+            brief.wording = Wording::of(texts)?;
+        }
+    }
+    Some(all)
+}
+
 fn read_packed(list: &str) -> Option<Vec<String>> {
     let is_packed = |text: &str| text.chars().all(|it| it.is_ascii_alphanumeric() || "-_.".contains(it));
     decoded(list)?.split(',').map(|it| is_packed(it).then(|| it.to_owned())).collect()
@@ -229,6 +256,23 @@ fn read_stories(list: &str) -> Option<Vec<(String, Vec<String>)>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn long_words_are_packed_and_read_back_in_both_forms() {
+        let chinese = |count: u32| String::from_iter((0..count).flat_map(|it| char::from_u32(0x4e00 + it * it % 997)));
+        let brief = SetBrief {
+            task: "brief-bank".to_owned(),
+            wording: Wording { title: "a:;%".to_owned(), story: chinese(99) },
+        };
+        let syllabus = Syllabus { instructions: chinese(500), ..Syllabus::default() }.with_brief(brief).unwrap();
+        let packed = syllabus.query();
+        assert!(packed.len() < 1_800 && syllabus.plain_query().len() > 5_000, "{}", packed.len());
+        for query in [&packed, &syllabus.plain_query()] {
+            assert_eq!(Syllabus::read(query).as_ref(), Ok(&syllabus));
+        }
+        assert_eq!(Syllabus::read(&packed.replacen("=2.", "=2.AAAA", 1)), Err(Trouble::Damaged));
+        assert_eq!(Syllabus::read(&Syllabus { instructions: chinese(501), ..syllabus }.query()), Err(Trouble::Damaged));
+    }
     use crate::briefs::{STORY_CHARS_MAX, Wording};
     use crate::course::Part;
 

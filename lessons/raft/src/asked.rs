@@ -2,7 +2,7 @@
 
 use crate::protocol::{Change, Client, Command, addressed};
 use engine::i18n::{Lang, say};
-use engine::sim::NodeId;
+use engine::sim::{Input, NodeId};
 use kit::register;
 
 /// A command, as short as on a whiteboard.
@@ -32,6 +32,15 @@ pub fn request(asked: &Command, lang: Lang) -> String {
             say!(lang, "let S{server} leave", "让 S{server} 退出集群")
         }
         None => register::request(asked, lang),
+    }
+}
+
+/// Whether an act is a request to a chosen server, which releases before 0.1.5 take for a compare-and-swap.
+pub fn is_addressed(input: &Input) -> bool {
+    match input {
+        Input::Request(_, request) => request.read().and_then(addressed::parts).is_some(),
+        Input::Every(schedule) => is_addressed(&schedule.input),
+        _ => false,
     }
 }
 

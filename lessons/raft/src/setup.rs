@@ -171,6 +171,7 @@ impl Lesson for RaftLesson {
     // An election timeout takes some five seconds to watch, a message half a second.
     const SPEED_MILLI: u32 = 30;
     const ROWS: Option<Rows<Raft>> = Some(Rows::new(words::message, words::note, view::facts));
+    const IS_NEWER_ACT: Option<fn(&engine::sim::Input) -> bool> = Some(crate::asked::is_addressed);
 
     fn protocol(params: &Params) -> Raft {
         let chosen = params.of(&PARAMS);

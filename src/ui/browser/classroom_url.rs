@@ -2,6 +2,8 @@
 //!
 //! `netsplit serve` names its address in the room's network as `data-room` of each page. The first load uses none of this.
 
+use crate::homework::query::PORTABLE_CHARS_MAX;
+use crate::i18n::fill;
 use crate::strings::Strings;
 use crate::ui::model::loopback;
 use yew::prelude::*;
@@ -20,8 +22,21 @@ pub fn is_out_of_reach(address: &str) -> bool {
     loopback::path(&for_others(address)).is_some()
 }
 
-/// Says who can open a loopback address as [`for_others`] gives it. Any other address needs no note.
+/// Says what may keep others from opening an address.
 pub fn note(strings: &Strings, address: &str) -> Html {
+    let length = for_others(address).len();
+    html! {
+        <>
+            { reach(strings, address) }
+            if length > PORTABLE_CHARS_MAX {
+                <p class="notice" data-role="long-link">{ fill(strings.more().link_long, &[&length.to_string()]) }</p>
+            }
+        </>
+    }
+}
+
+/// Says who can open a loopback address as [`for_others`] gives it.
+fn reach(strings: &Strings, address: &str) -> Html {
     let more = strings.more();
     let (class, words) = match loopback::path(address) {
         None => return Html::default(),

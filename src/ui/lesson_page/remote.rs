@@ -1,4 +1,4 @@
-//! The keys that a presenter's remote may send besides Page Down and Page Up: the arrows, and `.` or B for a blank screen.
+//! The keys that a presenter's remote may send: Page Down and Page Up, the arrows, and `.` or B for a blank screen.
 
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::keyboard::{is_typing, key_name};
@@ -37,7 +37,7 @@ pub fn Remote(props: &Props) -> Html {
                     if !is_blank {
                         on.emit(Act::Pause);
                     }
-                } else if let Some(act) = event.dyn_ref().and_then(arrow) {
+                } else if let Some(act) = event.dyn_ref().and_then(navigation) {
                     event.prevent_default();
                     event.stop_immediate_propagation();
                     on.emit(act);
@@ -55,14 +55,20 @@ pub fn Remote(props: &Props) -> Html {
 }
 
 /// A control that was reached by keyboard keeps its arrows. One that was only clicked would leave the remote dead.
-fn arrow(event: &KeyboardEvent) -> Option<Act> {
-    let users = match BY_POINTER.get() {
-        true => ".menu, .tray",
-        false => ".menu, .tray, .stage, .tools, .lesson__inspector, input, [role=slider], [role=tab], [role=radio]",
-    };
-    let user = event.target_dyn_into::<Element>().and_then(|target| target.closest(users).ok()?);
+fn navigation(event: &KeyboardEvent) -> Option<Act> {
+    let target = event.target_dyn_into::<Element>();
+    let is_within = |selector| target.as_ref().is_some_and(|it| matches!(it.closest(selector), Ok(Some(_))));
+    let needs_arrows = is_within(if BY_POINTER.get() {
+        ".menu"
+    } else {
+        ".menu, .tray, .stage, .tools, .lesson__inspector, input, [role=slider], [role=tab], [role=radio]"
+    });
     match &*event.key() {
-        _ if event.shift_key() || is_typing(event) || user.is_some() => None,
+        _ if event.shift_key() || is_typing(event) => None,
+        "PageDown" | "PageUp" if is_within(".menu") => Some(Act::CloseMenus),
+        "PageDown" => Some(Act::Continue),
+        "PageUp" => Some(Act::StoryBack),
+        _ if needs_arrows => None,
         "ArrowRight" | "ArrowDown" => Some(Act::Continue),
         "ArrowLeft" | "ArrowUp" => Some(Act::StoryBack),
         _ => None,

@@ -15,12 +15,13 @@ const VERSION_MAX: u8 = 23;
 /// The white round a code that readers look for, in squares.
 const MARGIN: i32 = 4;
 
-/// The QR code, filling the screen. The key that opened it also closes it, as do Page Up and Page Down.
+/// The QR code, filling the screen. The key that opened it also closes it, as do the keys of a clicker.
 pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) -> Html {
     let more = strings.more();
     let close = on_close.clone();
     let on_key = move |event: KeyboardEvent| {
-        if matches!(crate::ui::browser::keyboard::key_name(&event).as_str(), "q" | "PageDown" | "PageUp") {
+        let key = crate::ui::browser::keyboard::key_name(&event);
+        if matches!(&*key, "q" | "PageDown" | "PageUp") || key.starts_with("Arrow") {
             event.prevent_default();
             close.emit(());
         }

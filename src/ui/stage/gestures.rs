@@ -98,9 +98,11 @@ impl Stage {
         if !props.meant.is_empty() {
             return Press { stroke: vec![at], ..Press::default() };
         }
+        // Browsers move a finger's press to a nearby node or button, so its stroke may begin on anything.
+        let is_finger_stroke = event.pointer_type() == "touch" && matches!(tool, StageTool::Look | StageTool::Cut);
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest(".remedy"), Ok(Some(_)))) {
-            return Press::default();
+            return Press { stroke: Vec::from_iter(is_finger_stroke.then_some(at)), ..Press::default() };
         }
         let hit = event.target().and_then(keys::picked);
         let is_catching = tool.fault().is_some();
@@ -114,8 +116,9 @@ impl Stage {
         let aimed = props.painter.message_near(at, LOOK_REACH_PX, LAG, false).map(Pick::Message);
         let is_on_link = matches!(hit, Some(Pick::Link(..)));
         let link = || is_on_link.then(|| self.nearest_link(props, at)).flatten();
+        let begins_stroke = is_finger_stroke || tool == StageTool::Cut || tool == StageTool::Look && is_on_ground;
         Press {
-            stroke: Vec::from_iter((tool == StageTool::Cut || tool == StageTool::Look && is_on_ground).then_some(at)),
+            stroke: Vec::from_iter(begins_stroke.then_some(at)),
             aimed: aimed.filter(|_| is_on_ground && tool == StageTool::Look).or_else(link),
             ..Press::default()
         }

@@ -1,7 +1,7 @@
 //! Reads the address of a design.
 
 use crate::homework::briefs::{STORY_CHARS_MAX, TITLE_CHARS_MAX, Wording};
-use crate::homework::query::{decoded, encoded, unstuck, value};
+use crate::homework::query::{decoded, encoded, plain_or_packed, unstuck, value};
 use crate::i18n::{Text, say, text};
 use crate::lessons::design::scorecard::{Address, Brief, Choices, Incident, Level};
 use crate::session::script_of;
@@ -29,7 +29,7 @@ pub fn own_part(query: &str) -> String {
 pub fn wording(query: &str) -> Result<Wording, Text> {
     let query = own_part(query);
     let [title, story] = ["title", "story"].map(|key| value(&query, key).unwrap_or_default());
-    Wording::decoded(title, story).ok_or_else(|| {
+    value(&query, "words").map_or_else(|| Wording::decoded(title, story), Wording::unpack).ok_or_else(|| {
         text!(
             "the title or the story is damaged, or longer than {TITLE_CHARS_MAX} or {STORY_CHARS_MAX} characters",
             "标题或说明已损坏，或者分别超过了 {TITLE_CHARS_MAX} 和 {STORY_CHARS_MAX} 个字符"
@@ -38,10 +38,11 @@ pub fn wording(query: &str) -> Result<Wording, Text> {
 }
 
 /// An address with the teacher's words at the beginning of its query.
-pub fn with_wording(hash: &str, Wording { title, story }: &Wording) -> String {
-    let given = [("title", title), ("story", story)].into_iter().filter(|(_, text)| !text.is_empty());
+pub fn with_wording(hash: &str, wording: &Wording) -> String {
+    let given = [("title", &wording.title), ("story", &wording.story)].into_iter().filter(|(_, text)| !text.is_empty());
     let pairs = String::from_iter(given.map(|(key, text)| format!("{key}={}&", encoded(text))));
-    hash.replacen('?', &format!("?{pairs}"), 1)
+    let with = |pairs: String| hash.replacen('?', &format!("?{pairs}"), 1);
+    plain_or_packed(with(pairs), || with(format!("words={}&", wording.packed())))
 }
 
 /// The first design that a run hands in.
@@ -85,7 +86,7 @@ impl Asked {
                 }
                 "watch" => asked.is_watched = value != "0",
                 "write" => asked.is_writing = value != "0",
-                "lang" | "embed" | "title" | "story" => {}
+                "lang" | "embed" | "title" | "story" | "words" => {}
                 _ => words += &format!("{key}={value} "),
             }
         }

@@ -263,3 +263,13 @@ fn a_teachers_brief_survives_its_link_and_is_refused_if_that_is_cut_short() {
     assert!(own.has_known_winner() && !read("budget=8&incidents=server").unwrap().unwrap().has_known_winner());
     assert!(read("write=1").is_ok() && Asked::read("write=1").unwrap().is_writing);
 }
+
+#[test]
+fn a_long_brief_is_packed_into_its_address() {
+    use super::asked::{with_wording, wording};
+    let words = crate::homework::briefs::Wording { title: "银行".to_owned(), story: "一笔也不能丢".repeat(50) };
+    let hash = with_wording("?incidents=loss&budget=12", &words);
+    assert!(hash.len() < 300, "{hash}");
+    assert_eq!(wording(&hash[1..]), Ok(words));
+    assert_eq!(Asked::read(&hash[1..]), Asked::read("incidents=loss&budget=12"));
+}

@@ -125,6 +125,7 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     };
     let course = serde_json::json!({
         "query": syllabus.query(),
+        "plainQuery": syllabus.plain_query(),
         "key": syllabus.key,
         "tasks": tasks,
         "lang": syllabus.course.lang.unwrap_or(lang).tag(),

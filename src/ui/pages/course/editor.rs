@@ -316,7 +316,7 @@ fn result(lang: Lang, syllabus: &Syllabus, workload: &Workload) -> Html {
                 { withheld_stories(syllabus, lang) }
                 <textarea readonly=true rows="3" aria-label={lab.teach_result}
                     value={address.clone()} data-role="course-link" />
-                { classroom_url::note(Strings::of(lang), &site) }
+                { classroom_url::note(Strings::of(lang), &format!("{site}{hash}")) }
                 if classroom_url::is_out_of_reach(&site) { <p>{ lab.teach_no_server }</p> }
                 <div class="beside__row">
                     <CopyButton label={lab.teach_copy} text={address} {lang} />

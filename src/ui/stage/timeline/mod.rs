@@ -12,6 +12,7 @@ use crate::sim::{Micros, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::mark_kind;
 use crate::ui::browser::chunks::Slot;
+use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::act::Act;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -298,6 +299,8 @@ fn key_act(key: &str, status: &Status, marks: &[TimelineMark]) -> Option<Act> {
         "ArrowRight" | "ArrowUp" => Act::Seek((here + 1).min(status.steps_known)),
         "Home" => Act::Seek(0),
         "End" => Act::Seek(status.steps_known),
+        // After a click on the slider, these still turn the cards, as a clicker expects.
+        "PageUp" | "PageDown" if BY_POINTER.get() => return None,
         "PageUp" => {
             let next = marks.iter().map(|mark| mark.step + 1).find(|step| *step > here);
             Act::Seek(next.unwrap_or(status.steps_known))

@@ -23,7 +23,7 @@ use engine::checks::linearizable::Judged;
 use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::i18n::{Lang, Text};
-use engine::sim::{InFlight, Lie, Micros, NodeId, Protocol, Random, Record, World, WorldConfig};
+use engine::sim::{InFlight, Input, Lie, Micros, NodeId, Protocol, Random, Record, World, WorldConfig};
 
 /// The messages of a lesson's protocol.
 pub type MessageOf<L> = <<L as Lesson>::P as Protocol>::Message;
@@ -77,6 +77,9 @@ pub trait Lesson: 'static {
     /// What exports call the unnamed fields of its notes, as in `("Copying Copied", "block node")`. A note with only a node
     /// needs no row.
     const NOTE_FIELDS: &'static [(&'static str, &'static str)] = &[];
+    /// Recognises an act that an earlier release would take for another. Such a release refuses the link of a run with one.
+    #[doc(hidden)]
+    const IS_NEWER_ACT: Option<fn(&Input) -> bool> = None;
 
     /// The algorithm, configured.
     fn protocol(params: &Params) -> Self::P;

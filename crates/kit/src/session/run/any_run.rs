@@ -61,6 +61,7 @@ pub(super) struct Facts {
     pub more_requests: &'static [&'static str],
     pub places: Vec<Place>,
     pub stated_task: Option<ReadStatedTask>,
+    pub is_newer_act: Option<fn(&Input) -> bool>,
     pub zones: fn(&Params, Lang) -> Vec<Zone>,
     pub without: &'static [Without],
     /// The tasks, none of them solved.
@@ -462,6 +463,7 @@ impl AnyRun {
             steps_known: self.branch().steps,
             known_until: self.branch().known_until,
         }
+        .guarded(self.facts.is_newer_act)
     }
 
     /// True when the last step brought up a question that is still unanswered.

@@ -15,7 +15,7 @@ use crate::session::script::Script;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use engine::i18n::Lang;
 use engine::internal::words::{Speaker, Told, tell};
-use engine::sim::{ENGINE_VERSION, Micros};
+use engine::sim::{ENGINE_VERSION, Input, Micros};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::{Deserialize, Serialize};
@@ -26,6 +26,9 @@ pub const LINK_CHARS_MAX: usize = 16_000;
 /// The most that a link may unpack to.
 const UNPACKED_BYTES_MAX: usize = 256 * 1024;
 const CHECKSUM_BYTES: usize = 4;
+/// Follows the parameters of a run with an act that earlier releases would misread. No parameter has this value, so those
+/// releases refuse the link.
+const NEWER_ACTS: i64 = i32::MIN as i64;
 
 /// The name of the lesson that a link is of.
 pub fn lesson_of(link: &str) -> Result<String, LinkError> {
@@ -163,6 +166,14 @@ pub(super) fn queries() -> Option<&'static Queries> {
 }
 
 impl Shared {
+    /// Marks the run if it needs that: see [`crate::session::Lesson::IS_NEWER_ACT`].
+    pub(crate) fn guarded(mut self, is_newer_act: Option<fn(&Input) -> bool>) -> Self {
+        if is_newer_act.is_some_and(|is_newer| self.script.0.iter().any(|act| is_newer(&act.input))) {
+            self.params.0.push(NEWER_ACTS);
+        }
+        self
+    }
+
     /// The run as text.
     pub fn encode(&self) -> Result<String, LinkError> {
         here::get().map_or(Err(LinkError::Refused), |codec| (codec.encode)(self))
@@ -197,7 +208,10 @@ impl Shared {
     fn read_with_appendix(text: &str) -> Result<(Self, Vec<u8>), LinkError> {
         let plain = unseal_link(text)?;
         match postcard::take_from_bytes::<Self>(&plain) {
-            Ok((shared, appendix)) if shared.script.is_sound() => Ok((shared, appendix.to_vec())),
+            Ok((mut shared, appendix)) if shared.script.is_sound() => {
+                shared.params.0.pop_if(|last| *last == NEWER_ACTS);
+                Ok((shared, appendix.to_vec()))
+            }
             Ok(_) => Err(LinkError::Refused),
             Err(_) => Err(LinkError::Damaged),
         }

@@ -93,6 +93,7 @@ impl<L: Taught> Run<L> {
             more_requests: L::more_requests(&params),
             places: L::places(&params),
             stated_task: L::STATED_TASK,
+            is_newer_act: L::IS_NEWER_ACT,
             zones: L::zones,
             without: L::WITHOUT,
             tasks,

@@ -11,7 +11,7 @@ use engine::checks::{Kind, Verdict, Watch};
 use engine::explore::random::Setting;
 use engine::explore::{Planned, Progress, Stopped};
 use engine::internal::attempt::{Attempt, Origin, Watched};
-use engine::sim::{MessageId, Micros, NodeId, Payload, Random, World, WorldConfig};
+use engine::sim::{Input, MessageId, Micros, NodeId, Payload, Random, World, WorldConfig};
 use std::rc::Rc;
 
 /// What searches need to know of a lesson: see [`crate::session::Lesson`].
@@ -20,6 +20,7 @@ pub(super) struct Searched {
     pub params: &'static [Param],
     pub roles: &'static [Role],
     pub clients_fail: bool,
+    pub is_newer_act: Option<fn(&Input) -> bool>,
     pub config: fn(&Params, u64) -> WorldConfig,
     pub pace: fn(&Params) -> Micros,
     pub drift_max_ppm: fn(&Params) -> Option<i32>,
@@ -37,6 +38,7 @@ impl Searched {
                 params: L::PARAMS,
                 roles: L::ROLES,
                 clients_fail: L::CLIENTS_FAIL,
+                is_newer_act: L::IS_NEWER_ACT,
                 config: L::config,
                 pace: L::pace,
                 drift_max_ppm: L::drift_max_ppm,

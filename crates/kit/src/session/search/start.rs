@@ -218,6 +218,7 @@ impl Start {
             steps_known: step,
             known_until: now,
         }
+        .guarded(self.lesson.is_newer_act)
     }
 }
 
