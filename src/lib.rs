@@ -11,6 +11,9 @@
 //!
 //! ARCHITECTURE.md has the map.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
 pub mod histories;

@@ -174,7 +174,7 @@ mod tests {
 
     #[test]
     fn the_module_is_found_in_a_built_site_past_those_of_other_versions() {
-        let module = fs::read(Module::PATH).unwrap();
+        let module = testkit::interpreter().to_vec();
         for site in ["checkout/dist", "netsplit/site-1-2"] {
             let top = tempfile::TempDir::new().unwrap();
             let write = |path: &str, bytes: &[u8]| {

@@ -31,7 +31,7 @@ async function ready(page) {
 /** Replaces the program, as an input method would: without the editor's own indenting. */
 async function type(page, source) {
   await page.locator('.cm-content').click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(source);
 }
 
@@ -247,7 +247,7 @@ export default {
       ['import js\n', /第 1 行.*无法访问浏览器/],
     ]) {
       await type(page, source);
-      await page.keyboard.press('Control+Enter');
+      await page.keyboard.press('ControlOrMeta+Enter');
       await verdict(page, words);
     }
     await type(page, 'node.role = "<i>x</i>"\nprint("<img src=x>")\ndef on_request(req):\n    reply(req, 1 / 0)\n');

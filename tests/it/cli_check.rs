@@ -14,7 +14,7 @@ fn check(args: &[&str], source: &[u8]) -> Output {
 }
 
 fn compiled(source: &str) -> Program {
-    let module = Module::new(&std::fs::read(Module::PATH).unwrap()).unwrap();
+    let module = Module::new(testkit::interpreter()).unwrap();
     Program::new(&Python::start(&module.runtime()).unwrap(), source).unwrap()
 }
 

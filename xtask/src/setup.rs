@@ -23,7 +23,7 @@ use crate::run;
 use crate::tree::Tree;
 use crate::workshop;
 
-use browser::{CHROME, DRIVER, FIREFOX};
+use browser::{CHROME, FIREFOX};
 use catalog::{BINARYEN, NODE, SPLITTER, TRUNK, WASM_BINDGEN};
 pub use lints::rustfmt;
 
@@ -105,7 +105,7 @@ fn provide(tree: &Tree, need: Need) -> Result<(), String> {
             browser::stage_font(tree)?;
         }
         Need::Shell => browser::shell(tree)?,
-        Need::Driver => browser::ready(tree, &DRIVER)?,
+        Need::Driver => browser::driver(tree)?,
         Need::Firefox => browser::ready(tree, &FIREFOX)?,
         Need::WebKit => browser::webkit(tree)?,
         Need::Trunk => {

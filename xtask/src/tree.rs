@@ -71,6 +71,9 @@ impl Tree {
         let mut command = Command::new(on_system(program, consts::OS));
         command.current_dir(&self.top).env("PATH", self.search_path());
         command.env("CARGO_TARGET_DIR", &self.target);
+        if program == "trunk" {
+            set_no_color(&mut command, env::var_os("NO_COLOR"));
+        }
         let is_named = is_toolchain_named();
         for (name, _) in env::vars_os() {
             if name.to_str().is_some_and(|name| is_withheld(name, is_named)) {
@@ -127,6 +130,15 @@ impl Tree {
         let own = catalog::ALL.into_iter().flat_map(places);
         let folders = own.filter(|folder| folder.is_dir()).chain(users_folders());
         joined(folders).unwrap_or_else(|| env::var_os("PATH").unwrap_or_default())
+    }
+}
+
+/// Any `NO_COLOR` that is not empty asks for no colours, but trunk 0.21 starts only with `true` or `false`.
+fn set_no_color(trunk: &mut Command, users: Option<OsString>) {
+    if users.is_some_and(|value| !value.is_empty()) {
+        trunk.env("NO_COLOR", "true");
+    } else {
+        trunk.env_remove("NO_COLOR");
     }
 }
 
@@ -231,6 +243,15 @@ mod tests {
         assert_eq!(on_system("npm", "macos"), "npm");
         let tree = Tree::find().expect("cargo runs the tests");
         assert_eq!(tree.npm_tool("binaryen/bin/wasm-opt").get_program(), "node");
+    }
+
+    #[test]
+    fn trunk_gets_no_color_as_it_can_read_it() {
+        for (users, passed) in [(Some("1"), Some("true")), (Some(""), None), (None, None)] {
+            let mut trunk = Command::new("trunk");
+            set_no_color(&mut trunk, users.map(OsString::from));
+            assert_eq!(Vec::from_iter(trunk.get_envs()), [("NO_COLOR".as_ref(), passed.map(AsRef::as_ref))]);
+        }
     }
 
     #[test]

@@ -47,6 +47,9 @@
 //! - [`protocols`]: parts for protocols, such as a register with its clients.
 //! - [`i18n`]: text in English and Chinese, which a [`Check`] does not need.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod check;
 pub mod checks;
 mod compat;

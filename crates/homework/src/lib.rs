@@ -13,6 +13,9 @@
 //! | `marks` | a row for each student |
 //! | `gradebook` | a platform's list of the class, and the column to fill |
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod briefs;
 mod compat;

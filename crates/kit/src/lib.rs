@@ -6,6 +6,9 @@
 //! - [`register`]: the words of a lesson whose servers keep a register.
 //! - At the top: tables as data, goals, monitors, acts, and rows of the State tab.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod board;
 pub mod chunk;

@@ -3,6 +3,7 @@
 //! Blank lines part a file's blocks. A block has statements, and snippets `? EXPRESSION`. `NETSPLIT_CORPUS=STEM` runs
 //! one file. Later versions of CPython give other results, so those of 3.11 are recorded in `tests/cpython.txt`.
 //! `NETSPLIT_WRITE=1` adds those of changed blocks, and writes the manual's table of the snippets that raise only here.
+#![cfg(not(target_arch = "wasm32"))]
 
 use netsplit_python::{Call, Module, Op, Python};
 use std::collections::BTreeMap;
@@ -156,8 +157,7 @@ fn outcome(theirs: &str, ours: &str) -> Outcome {
 }
 
 fn interpreters() -> [Python; 2] {
-    let bytes = fs::read(path("../..").join(Module::PATH)).expect("run `cargo xtask workshop`");
-    let runtime = Module::new(&bytes).expect("run `cargo xtask workshop`").runtime();
+    let runtime = Module::new(testkit::interpreter()).expect("run `cargo xtask workshop`").runtime();
     [Python::start, Python::start_released].map(|start| start(&runtime).unwrap())
 }
 

@@ -1,4 +1,5 @@
 //! What the library's modules do that CPython cannot vouch for: the run's random numbers, the console, and `disk`.
+#![cfg(not(target_arch = "wasm32"))]
 
 use netsplit_python::{Call, Module, Op, Python, Runtime};
 use std::path::Path;
@@ -7,10 +8,7 @@ use std::rc::Rc;
 const HANDLER_FUEL: u32 = 2_000_000;
 
 fn runtime() -> Rc<Runtime> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let module = std::fs::read(path.join(Module::PATH)).ok();
-    let module = module.and_then(|bytes| Module::new(&bytes).ok());
-    module.expect("run `cargo xtask workshop`").runtime()
+    Module::new(testkit::interpreter()).expect("run `cargo xtask workshop`").runtime()
 }
 
 fn compiled(python: Option<Python>, program: &str) -> Python {

@@ -3,6 +3,8 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod compat;
+#[cfg(not(target_arch = "wasm32"))]
+mod interpreter;
 mod lack;
 mod plans;
 mod played;
@@ -14,6 +16,9 @@ mod tested;
 mod trials;
 mod watching;
 
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub use interpreter::interpreter;
 pub use lack::Lack;
 pub use plans::{FAULTS_FOR, further_faults, plans, usual_faults};
 pub use played::{Played, played};

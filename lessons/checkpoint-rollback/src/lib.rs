@@ -1,5 +1,8 @@
 //! The lesson on checkpoints, snapshots and write-ahead logs.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod backdrop;
 mod bank;
 mod experiments;

@@ -1,5 +1,8 @@
 //! The lesson on consistent hashing: keys on nodes that join, leave and crash.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod backdrop;
 mod census;
 mod chart;

@@ -1,5 +1,8 @@
 //! The lesson on counters that merge: by states, by deltas and by operations.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod cluster;
 mod experiments;
 mod outlook;

@@ -1,5 +1,8 @@
 //! The lesson *Design a system*: a shop that is built from parts, and the scorecard that tests it against incidents.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod books;
 mod outlook;
 mod properties;

@@ -1,5 +1,8 @@
 //! The lesson on DNS failover.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod chart;
 mod experiments;
 mod monitors;

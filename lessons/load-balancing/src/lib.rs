@@ -1,5 +1,8 @@
 //! The lesson on load balancing: policies, health checks, and the ways in which both mislead.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod chart;
 mod experiments;
 mod outlook;

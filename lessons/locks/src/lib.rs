@@ -1,5 +1,8 @@
 //! The lesson on distributed locks: leases with fencing tokens, ZooKeeper's queue, and Redlock.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiments;
 mod facts;
 mod outlook;

@@ -1,5 +1,8 @@
 //! The Paxos lesson: one protocol tied to how it is shown, checked and taught.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiments;
 mod outlook;
 pub mod properties;

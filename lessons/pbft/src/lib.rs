@@ -1,5 +1,8 @@
 //! The lesson on PBFT: agreement although a replica lies.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiment;
 mod properties;
 pub mod protocol;

@@ -1,5 +1,8 @@
 //! The lesson on primary and backup: one protocol tied to how it is shown, checked and taught.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiments;
 mod outlook;
 mod properties;

@@ -1,5 +1,8 @@
 //! The redundancy lesson: k of n modules, a standby with drills, and repair.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod chart;
 mod experiments;
 mod monitors;

@@ -1,5 +1,8 @@
 //! The self-healing lesson: supervisors, probes and reconciliation.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiments;
 mod outlook;
 mod parts;

@@ -1,5 +1,8 @@
 //! The lesson on shared memory: a linearizable register built from unreliable servers.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod experiments;
 mod memory;
 mod outlook;

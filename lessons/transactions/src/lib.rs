@@ -1,5 +1,8 @@
 //! The lesson on transactions: three protocols tied to how they are shown, checked and taught.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod books;
 mod experiments;
 mod history;

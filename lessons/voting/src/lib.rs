@@ -1,6 +1,9 @@
 //! The voting lesson: three short lessons under one roof, each about a protocol of its own, tied to
 //! how it is shown, checked and taught.
 
+// The unit tests run natively only.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod byzantine;
 mod experiments;
 mod lies;

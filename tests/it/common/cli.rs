@@ -5,6 +5,8 @@ use std::process::{Command, Output, Stdio};
 
 /// The program, in English whatever the language of who runs the tests.
 pub fn program() -> Command {
+    // `check` and `grade` look for it in the checkout.
+    testkit::interpreter();
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.env("LC_ALL", "C");
     command

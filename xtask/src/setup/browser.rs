@@ -5,8 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::chunks::io_error;
 use crate::run;
 use crate::setup::apt::{self, Distribution};
+use crate::setup::npm;
 use crate::tree::Tree;
 
 /// A browser or a driver.
@@ -85,6 +87,36 @@ pub fn ready(tree: &Tree, program: &Program) -> Result<(), String> {
     Ok(())
 }
 
+/// Among the tools, the file that has the path of the driver that was downloaded last.
+const DOWNLOADED_DRIVER: &str = "chromedriver/path.txt";
+
+/// Finds or installs the driver. Chrome updates itself, so a downloaded one is matched to it again each time.
+pub fn driver(tree: &Tree) -> Result<(), String> {
+    // Debian's package fits only Debian's Chromium.
+    let is_packaged = |chrome: &PathBuf| apt::is_debian(tree) && chrome.ends_with(CHROME.package);
+    let chrome = find(tree, &CHROME).filter(|it| find(tree, &DRIVER).is_none() && !is_packaged(it));
+    let Some(chrome) = chrome else { return ready(tree, &DRIVER) };
+    let Program { name, why, variable, advice, .. } = DRIVER;
+    run::announce(name, &format!("{why}; it comes from Chrome for Testing, unless the one for your Chrome is here"));
+    download_driver(tree, &chrome)
+        .map_err(|problem| format!("{name} could not be had ({problem}): {advice}, and set {variable} to its path"))
+}
+
+fn download_driver(tree: &Tree, chrome: &Path) -> Result<(), String> {
+    npm::ready(tree)?;
+    let mut node = tree.command("node");
+    node.arg("xtask/driver.mjs").arg(chrome).arg(tree.among_tools(DRIVER.name));
+    node.args(env::var_os("NETSPLIT_DRIVER_MIRROR"));
+    let mut path = String::new();
+    let succeeded = run::watch(&mut node, |line| {
+        run::say(line);
+        line.clone_into(&mut path);
+    })?;
+    succeeded.then_some(()).ok_or("the reason is above")?;
+    let note = tree.among_tools(DOWNLOADED_DRIVER);
+    fs::write(&note, path).map_err(|error| io_error(&note, &error))
+}
+
 /// Node, which is told where the browsers are.
 pub fn node(tree: &Tree) -> Command {
     let mut node = tree.command("node");
@@ -97,6 +129,7 @@ pub fn node(tree: &Tree) -> Command {
 
 /// Tells a command where the browsers and the driver are.
 pub fn tell(tree: &Tree, command: &mut Command) {
+    command.envs(fs::read_to_string(tree.among_tools(DOWNLOADED_DRIVER)).map(|path| (DRIVER.variable, path)));
     for program in [&CHROME, &DRIVER, &FIREFOX] {
         command.envs(find(tree, program).map(|path| (program.variable, path)));
     }

@@ -1,6 +1,6 @@
 //! A release from its makers: fetched, checked against its pinned checksum, and unpacked.
 //!
-//! curl and tar come with Linux, macOS and Windows. Libraries for the same would double the time that xtask takes to
+//! curl and tar come with nearly every system. Libraries for the same would double the time that xtask takes to
 //! compile.
 
 use std::fs;
@@ -8,6 +8,7 @@ use std::path::Path;
 
 use sha2::{Digest, Sha256};
 
+use super::apt::{self, Distribution};
 use super::catalog::Release;
 use crate::chunks::io_error;
 use crate::run;
@@ -19,6 +20,10 @@ const IMPATIENT: [&str; 6] = ["--connect-timeout", "5", "--speed-limit", "10000"
 /// Puts what a release holds into `folder`. Nothing is unpacked unless the checksum is the pinned one.
 pub fn unpack(tree: &Tree, release: &Release, folder: &Path) -> Result<(), String> {
     fs::create_dir_all(folder).map_err(|error| io_error(folder, &error))?;
+    if tree.which("curl").is_none() && apt::distribution(tree) != Distribution::Other {
+        apt::install(tree, "curl", "it downloads the tools", &["curl"])?;
+    }
+    tree.which("curl").ok_or("curl is missing")?;
     let archive = folder.join("archive");
     let mut curl = tree.command("curl");
     curl.args(["--fail", "--location", "--silent", "--show-error"]);

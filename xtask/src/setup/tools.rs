@@ -63,8 +63,9 @@ pub fn ready(tree: &Tree, tool: &Tool) -> Result<(), String> {
         Accepts::AtLeast(oldest) => format!("{oldest} or newer"),
         Accepts::Same | Accepts::Own => (*version).to_owned(),
     };
+    let advice = if tree.which("curl").is_some() { "Behind a proxy? Set HTTPS_PROXY" } else { "Install curl" };
     Err(format!(
-        "{name} {wanted} could not be had; the reasons are above. Behind a proxy? Set HTTPS_PROXY. Or put {} into {}",
+        "{name} {wanted} could not be had; the reasons are above. {advice}. Or put {} into {}",
         tool.programs.join(" and "),
         folder.display()
     ))
@@ -111,7 +112,7 @@ fn from_source(tree: &Tree, source: &Source, version: &str, folder: &Path) -> Re
     let c_flags = env::var("CFLAGS").unwrap_or_default() + " " + source.c_flags;
     cargo.envs(QUICK_BUILD).env("CFLAGS", c_flags.trim());
     cargo.env_remove("CARGO_TARGET_DIR");
-    cargo.args(["install", "--quiet", source.package, "--version", version]);
+    cargo.args(["install", source.package, "--version", version]);
     run::stream(cargo.args(source.arguments).arg("--root").arg(folder))
 }
 

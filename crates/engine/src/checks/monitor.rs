@@ -202,7 +202,8 @@ impl<P: Protocol> Watch<P> {
     }
 
     /// For an *always* whose own monitor passes over what a broken assumption excuses: `broken` hits when the promise is
-    /// broken for whatever reason. An unclaimed verdict then says so. It changes no search and no task.
+    /// broken for whatever reason. An unclaimed verdict then says so, and one that holds names it as an exception.
+    /// It changes no search and no task.
     pub fn regardless(self, broken: impl Monitor<P>) -> Self {
         Self { regardless: Some(Box::new(broken)), ..self }
     }

@@ -1,4 +1,5 @@
 //! The engine's tests, as one program.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod check;
 mod consistency;

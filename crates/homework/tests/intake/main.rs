@@ -1,4 +1,5 @@
 //! The readers of hand-ins, on classes that are made up for each seed.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod accounting;
 mod bounds;

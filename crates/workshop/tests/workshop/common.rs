@@ -12,9 +12,7 @@ pub fn path(relative: &str) -> PathBuf {
 }
 
 static MODULE: LazyLock<Module> = LazyLock::new(|| {
-    let bytes = std::fs::read(path("../..").join(Module::PATH));
-    let bytes = bytes.expect("the interpreter is missing: run `cargo xtask workshop`");
-    Module::new(&bytes).expect("the interpreter is out of date: run `cargo xtask workshop`")
+    Module::new(testkit::interpreter()).expect("the interpreter is out of date: run `cargo xtask workshop`")
 });
 
 thread_local! {

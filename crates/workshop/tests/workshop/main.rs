@@ -1,6 +1,7 @@
-//! The workshop's tests. They need the interpreter that `cargo xtask workshop` makes.
+//! The workshop's tests.
 //!
 //! `NETSPLIT_ALL=1` runs a larger share of the assignments' sweeps, and `cargo xtask sweep` the whole.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod cases;
 mod common;

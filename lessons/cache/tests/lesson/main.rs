@@ -1,4 +1,5 @@
 //! The tests that every lesson passes, and this lesson's known answers.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod known;
 

@@ -1,4 +1,5 @@
 //! The tests that every lesson passes, and those of this one.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod racks;
 

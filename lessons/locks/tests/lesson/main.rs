@@ -1,3 +1,4 @@
 //! The tests that every lesson passes.
+#![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(lesson_locks::ENTRY, lacks {});

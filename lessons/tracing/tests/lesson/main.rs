@@ -1,4 +1,5 @@
 //! The tests that every lesson passes.
+#![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(
     lesson_tracing::ENTRY,

@@ -74,7 +74,7 @@ impl<P: Protocol, M: Clone> Clone for Checklist<P, M> {
     }
 }
 
-/// Only a search hashes monitors, and the site searches for no task. The assertion keeps this code out of its download.
+/// Only a search hashes monitors, and the site searches for no task. So its download is spared this code.
 impl<P: Protocol, M: Hash> Hash for Checklist<P, M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         if cfg!(feature = "split") {
