@@ -69,6 +69,8 @@ pub enum Task {
     Picture,
     /// Complete the site that trunk has staged. `Trunk.toml` asks for this, not a user.
     TrunkHook,
+    /// Make the workshop, and add it to the site that trunk serves. The hook asks for this, not a user.
+    TrunkWorkshop,
     /// Run a test program for wasm. `.cargo/config.toml` asks for this, not a user.
     RunWasm {
         /// The program, and its own arguments.
@@ -137,6 +139,7 @@ pub fn parse(words: &[String]) -> Result<Task, String> {
         "bench" => plain(Task::Bench),
         "picture" => plain(Task::Picture),
         "trunk-hook" => plain(Task::TrunkHook),
+        "trunk-workshop" => plain(Task::TrunkWorkshop),
         "serve" => serve(&mut options),
         "build" => public_url(&mut options, task).map(|public_url| Task::Build { public_url }),
         "package" => public_url(&mut options, task).map(|public_url| Task::Package { public_url }),

@@ -4,7 +4,9 @@
 //! the project's tools. So `index.html` skips it, and this binds the wasm only when cargo has made a new one.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::process::{Command, Stdio};
+use std::time::Duration;
+use std::{env, fs, thread};
 
 use crate::chunks::{self, PAGE, hashed, io_error};
 use crate::run;
@@ -14,24 +16,71 @@ use crate::site;
 use crate::tree::Tree;
 use crate::workshop;
 
+/// Cargo's arguments for the development page. The tests in the browser have the same, so that they share its build.
+pub const PAGE_PROFILE: [&str; 2] = ["--config", ".cargo/page.toml"];
+/// In the site: `pending` while the workshop is first built. `xtask/pending-workshop.js` reads it.
+const WORKSHOP_STATE: &str = "workshop-state.txt";
+/// A page has this only under `trunk serve`, in the script that reloads it.
+const RELOAD_SOCKET: &str = ".well-known/trunk/ws";
+
+fn trunks_folder(variable: &str) -> Result<PathBuf, String> {
+    Ok(env::var_os(variable).ok_or("trunk runs this task: use `cargo xtask serve` or `trunk serve`")?.into())
+}
+
+fn xtask() -> Result<Command, String> {
+    env::current_exe().map(Command::new).map_err(|error| format!("xtask cannot find itself: {error}"))
+}
+
+fn write(path: &Path, text: &str) -> Result<(), String> {
+    fs::write(path, text).map_err(|error| io_error(path, &error))
+}
+
 /// Completes the staged site.
 pub fn complete(tree: &Tree) -> Result<(), String> {
-    let staged = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
-    let staged = staged.ok_or("trunk runs this task: use `cargo xtask serve` or `trunk serve`")?;
+    let staged = trunks_folder("TRUNK_STAGING_DIR")?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     setup::ready_to_compile(tree)?;
     // First, since a mistake in the prose shows in a moment.
     site::press(tree, &staged)?;
     let (folder, stem) = bound(tree, is_release)?;
     site::link_all(&folder, &staged)?;
-    if let Err(problem) = workshop::put_if_quick(tree, &staged) {
+    let index = staged.join("index.html");
+    let mut html = fs::read_to_string(&index).map_err(|error| io_error(&index, &error))?;
+    if html.contains(RELOAD_SOCKET) && !is_release && !workshop::was_made(tree) {
+        write(&staged.join(WORKSHOP_STATE), "pending")?;
+        html = html.replacen(
+            "</head>",
+            &format!("<script>{}</script></head>", tree.read("xtask/pending-workshop.js")?),
+            1,
+        );
+        run::start(xtask()?.arg("trunk-workshop").stdin(Stdio::null()))?;
+    } else if let Err(problem) = workshop::put(tree, &staged) {
         workshop::warn(&problem);
     }
-    let index = staged.join("index.html");
-    let html = fs::read_to_string(&index).map_err(|error| io_error(&index, &error))?;
     let public_url = env::var("TRUNK_PUBLIC_URL").unwrap_or_else(|_| "./".into());
     let html = started(&html, &format!("{public_url}{stem}"))?;
-    fs::write(&index, html).map_err(|error| io_error(&index, &error))
+    write(&index, &html)
+}
+
+/// Makes the workshop while trunk already serves the lessons, and adds it to that site.
+pub fn add_workshop(tree: &Tree) -> Result<(), String> {
+    let dist = trunks_folder("TRUNK_DIST_DIR")?;
+    let staged_state = trunks_folder("TRUNK_STAGING_DIR")?.join(WORKSHOP_STATE);
+    // The address of the site should stay the last thing on the screen, so only a failure is shown in full.
+    run::say(
+        "The workshop follows in about a minute. For that, Node and the packages of package-lock.json are installed.",
+    );
+    let made = run::quietly(xtask()?.arg("workshop"));
+    // Trunk is about to replace the served site by a staged one.
+    for _ in (0..50).take_while(|_| staged_state.exists()) {
+        thread::sleep(Duration::from_millis(200));
+    }
+    let is_there = dist.join(workshop::FOLDER).exists();
+    match made.and_then(|()| if is_there { Ok(()) } else { workshop::put(tree, &dist) }) {
+        Ok(()) => run::say("The workshop is ready."),
+        Err(problem) => workshop::warn(&problem),
+    }
+    write(&dist.join(WORKSHOP_STATE), "done")
 }
 
 /// Compiles the page. Gives the folder of its script and its wasm, and the name that they share.
@@ -43,7 +92,7 @@ fn bound(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), String> {
     };
     let mut cargo = tree.without_clippy("cargo");
     cargo.args(["build", "--package", "netsplit", "--target", TARGET, "--bin", PAGE]);
-    run::stream(cargo.args(arguments))?;
+    run::stream(cargo.args(arguments).args(PAGE_PROFILE))?;
     let wasm = tree.compiled(&format!("{TARGET}/{profile}/{PAGE}.wasm"));
     let made = wasm.metadata().and_then(|file| Ok((file.modified()?, file.len())));
     let stem = format!("{PAGE}-{}", hashed(&made.map_err(|error| io_error(&wasm, &error))?));

@@ -19,6 +19,7 @@ mod package;
 mod pages;
 mod plan;
 mod policy;
+mod progress;
 mod run;
 mod scripts;
 mod serve;
@@ -74,6 +75,7 @@ fn carry_out(task: &Task) -> ExitCode {
         Task::Bench => test::bench(&tree),
         Task::Picture => bundle::picture(&tree),
         Task::TrunkHook => hook::complete(&tree),
+        Task::TrunkWorkshop => hook::add_workshop(&tree),
         Task::RunWasm { arguments } => test::run_wasm(&tree, arguments),
         Task::NewLesson { name } => lesson::write(&tree, name),
         Task::Record { name } => lesson::record(&tree, name),

@@ -1,12 +1,15 @@
 //! Child processes: announced beforehand and never left silent.
 
-use std::io::{self, BufRead, BufReader, IsTerminal, Write};
+use std::env;
+use std::io::{self, BufReader, IsTerminal, Read, Write};
 use std::panic::resume_unwind;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
+
+use crate::progress;
 
 /// How long a child may be silent before the elapsed time is shown. A download or a linker can print nothing for
 /// minutes, and this is then the only way to tell slow from stuck.
@@ -37,21 +40,29 @@ pub fn announce(what: &str, why: &str) {
 /// Runs a command and shows its output; the error describes the failure.
 pub fn stream(command: &mut Command) -> Result<(), String> {
     let shown = shown(command);
-    tell(&format!("    $ {shown}"));
     let started = Instant::now();
-    let heartbeat = Heartbeat::start(&shown);
-    let status = command.status();
-    drop(heartbeat);
-    match status {
-        Ok(status) if status.success() => {
-            if started.elapsed() >= WORTH_TELLING {
-                tell(&format!("    done in {} s", started.elapsed().as_secs()));
-            }
-            Ok(())
+    let succeeded = if is_cargo(command) {
+        // Its output passes through a pipe, where it would have no colours.
+        if io::stdout().is_terminal() && ["NO_COLOR", "CARGO_TERM_COLOR"].iter().all(|it| env::var_os(it).is_none()) {
+            command.env("CARGO_TERM_COLOR", "always");
         }
-        Ok(status) => Err(format!("`{shown}` failed ({status}); its own words are above")),
-        Err(error) => Err(format!("`{shown}` could not start: {error}")),
+        watch(command, tell)?
+    } else {
+        tell(&format!("    $ {shown}"));
+        let _heartbeat = Heartbeat::start(&shown);
+        command.status().map_err(|error| format!("`{shown}` could not start: {error}"))?.success()
+    };
+    if !succeeded {
+        return Err(format!("`{shown}` failed; its own words are above"));
     }
+    if started.elapsed() >= WORTH_TELLING {
+        tell(&format!("    done in {} s", started.elapsed().as_secs()));
+    }
+    Ok(())
+}
+
+fn is_cargo(command: &Command) -> bool {
+    command.get_program() == "cargo"
 }
 
 /// Runs one of many similar commands. Its words and its output are shown only if it fails.
@@ -93,22 +104,63 @@ pub fn start(command: &mut Command) -> Result<Child, String> {
 pub fn watch(command: &mut Command, mut on_line: impl FnMut(&str)) -> Result<bool, String> {
     let shown = shown(command);
     tell(&format!("    $ {shown}"));
-    let _heartbeat = Heartbeat::start(&shown);
-    let watched = lines(command, &mut on_line);
+    if is_cargo(command) {
+        progress::ask_for_bar(command);
+    }
+    let heartbeat = Heartbeat::start(&shown);
+    let watched = output(command, &mut |text, is_line| {
+        if is_line {
+            on_line(text);
+        }
+        if !is_line || text.contains("Finished") {
+            heartbeat.set_progress(progress::of_bar(text));
+        }
+    });
     watched.map_err(|error| format!("`{shown}` could not run: {error}"))
 }
 
 /// Like [`watch`], without a word of its own.
 pub fn lines(command: &mut Command, on_line: &mut dyn FnMut(&str)) -> io::Result<bool> {
+    output(command, &mut |text, is_line| {
+        if is_line {
+            on_line(text);
+        }
+    })
+}
+
+/// Hands on each piece of a command's output, and whether it is a line. The other pieces are progress bars, which end
+/// with a carriage return so that the next piece is drawn over them.
+fn output(command: &mut Command, on_piece: &mut dyn FnMut(&str, bool)) -> io::Result<bool> {
     let (reader, writer) = io::pipe()?;
     let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
     // The pipe ends only when the command has let go of it too.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = child?;
-    for line in BufReader::new(reader).split(b'\n') {
-        on_line(String::from_utf8_lossy(&line?).trim_end_matches('\r'));
-    }
+    split_output(reader, on_piece)?;
     Ok(child.wait()?.success())
+}
+
+fn split_output(reader: impl Read, on_piece: &mut dyn FnMut(&str, bool)) -> io::Result<()> {
+    const ERASE_LINE: &str = "\x1b[K";
+    let mut hand_on =
+        |piece: &[u8], is_line| on_piece(String::from_utf8_lossy(piece).trim_start_matches(ERASE_LINE), is_line);
+    let mut piece = Vec::new();
+    let mut is_returned = false;
+    for byte in BufReader::new(reader).bytes() {
+        let byte = byte?;
+        match byte {
+            b'\n' => hand_on(&std::mem::take(&mut piece), true),
+            // The piece stays, since a line may end with both characters.
+            b'\r' => hand_on(&piece, false),
+            _ if is_returned => piece = vec![byte],
+            _ => piece.push(byte),
+        }
+        is_returned = byte == b'\r';
+    }
+    if !piece.is_empty() {
+        hand_on(&piece, !is_returned);
+    }
+    Ok(())
 }
 
 /// Like [`stream`], for cargo. Returns whether the compiler has warnings.
@@ -165,25 +217,30 @@ fn shown(command: &Command) -> String {
     words.join(" ")
 }
 
-/// Shows the elapsed time every [`HEARTBEAT`] until dropped.
+/// Shows the elapsed time, and how far a build is, every [`HEARTBEAT`] until dropped.
 pub struct Heartbeat {
-    stop: Option<Sender<()>>,
+    updates: Option<Sender<Option<String>>>,
     thread: Option<thread::JoinHandle<()>>,
 }
 
 impl Heartbeat {
     /// Starts to count. The first three words of `shown` name the work.
     pub fn start(shown: &str) -> Self {
-        let (stop, stopped) = channel();
+        let (updates, received) = channel();
         let name = shown.split(' ').take(3).collect::<Vec<_>>().join(" ");
-        let thread = thread::spawn(move || beat(&name, &stopped));
-        Self { stop: Some(stop), thread: Some(thread) }
+        let thread = thread::spawn(move || beat(&name, &received));
+        Self { updates: Some(updates), thread: Some(thread) }
+    }
+
+    fn set_progress(&self, progress: Option<String>) {
+        // Its thread ends only when this is dropped.
+        let _ = self.updates.as_ref().map(|sender| sender.send(progress));
     }
 }
 
 impl Drop for Heartbeat {
     fn drop(&mut self) {
-        self.stop = None;
+        self.updates = None;
         if let Some(thread) = self.thread.take() {
             // It only prints; if it panicked there is nothing to be saved.
             let _ = thread.join();
@@ -191,18 +248,33 @@ impl Drop for Heartbeat {
     }
 }
 
-fn beat(name: &str, stopped: &Receiver<()>) {
+fn beat(name: &str, updates: &Receiver<Option<String>>) {
     let started = Instant::now();
-    // On a terminal, cargo's progress bar occupies the current line, so clear it first.
-    let clean = if io::stderr().is_terminal() { "\r\x1b[K" } else { "" };
-    while stopped.recv_timeout(HEARTBEAT) == Err(RecvTimeoutError::Timeout) {
-        eprintln!("{clean}    ... {name}: {} s", started.elapsed().as_secs());
+    let mut due = HEARTBEAT;
+    let mut progress = String::new();
+    loop {
+        match updates.recv_timeout(due.saturating_sub(started.elapsed())) {
+            Ok(update) => progress = update.map(|it| it + ", ").unwrap_or_default(),
+            Err(RecvTimeoutError::Timeout) => {
+                eprintln!("    ... {name}: {progress}{} s", started.elapsed().as_secs());
+                due = started.elapsed() + HEARTBEAT;
+            }
+            Err(RecvTimeoutError::Disconnected) => return,
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_progress_bar_is_no_line_and_hides_none() {
+        let mut lines = Vec::new();
+        let output = &b"a\r\nbar 1\rbar 2\r\x1b[Kb\n\nc"[..];
+        split_output(output, &mut |text, is_line| lines.extend(is_line.then(|| text.to_owned()))).unwrap();
+        assert_eq!(lines, ["a", "b", "", "c"]);
+    }
 
     #[test]
     fn only_a_long_command_is_shown_without_its_middle() {

@@ -12,7 +12,6 @@ use std::time::{Duration, SystemTime};
 use crate::run;
 use crate::setup;
 use crate::tree::Tree;
-use crate::workshop;
 
 /// Not `dist/`, so that serving a debug build never overwrites the deployable output of `build`.
 const DIST: &str = "target/xtask/served";
@@ -25,13 +24,10 @@ pub fn serve(tree: &Tree, port: u16, release: bool) -> Result<(), String> {
     // Looked at first: set-up and the first build take minutes, and would be for nothing.
     is_free(port)?;
     setup::ready(tree, setup::TO_SERVE)?;
-    if let Err(problem) = workshop::ready(tree) {
-        workshop::warn(&problem);
-    }
 
     run::announce(
         "The site",
-        "trunk builds and serves it; the first build compiles all it depends on (about 8 minutes on two cores)",
+        "trunk builds and serves it; the first build compiles all it depends on (about 5 minutes on two cores)",
     );
     let dist = tree.path(DIST);
     std::fs::create_dir_all(&dist).map_err(|error| format!("cannot make {DIST}: {error}"))?;

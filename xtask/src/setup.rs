@@ -24,7 +24,7 @@ use crate::tree::Tree;
 use crate::workshop;
 
 use browser::{CHROME, FIREFOX};
-use catalog::{BINARYEN, NODE, SPLITTER, TRUNK, WASM_BINDGEN};
+use catalog::{BINARYEN, SPLITTER, TRUNK, WASM_BINDGEN};
 pub use lints::rustfmt;
 
 /// Something that a task needs on the machine. Later ones are installed with the help of earlier ones.
@@ -125,11 +125,6 @@ fn provide(tree: &Tree, need: Need) -> Result<(), String> {
         }
     }
     Ok(())
-}
-
-/// Whether a Node that will do is installed.
-pub fn has_node(tree: &Tree) -> bool {
-    tools::is_there(tree, &NODE)
 }
 
 /// The native wasm-opt, or else that of npm.

@@ -6,7 +6,7 @@ use std::process;
 
 use crate::chunks::{hashed, io_error};
 use crate::run;
-use crate::setup::{self, npm};
+use crate::setup::npm;
 use crate::site::{self, files_below};
 use crate::tree::Tree;
 
@@ -42,12 +42,9 @@ pub fn put(tree: &Tree, dist: &Path) -> Result<(), String> {
     site::link_all(&ready(tree)?, &dist.join(FOLDER))
 }
 
-/// Like [`put`], on the path of every edit: it does not try to install Node.
-pub fn put_if_quick(tree: &Tree, dist: &Path) -> Result<(), String> {
-    match is_made(tree, &site_of(tree)?) || setup::has_node(tree) {
-        true => put(tree, dist),
-        false => Err("Node is missing".into()),
-    }
+/// Whether it has ever been made in this checkout. Making it again takes only seconds.
+pub fn was_made(tree: &Tree) -> bool {
+    tree.path(MADE).join(INTERPRETER).is_file()
 }
 
 /// Says why a site for development lacks it. The lessons work without.
@@ -79,7 +76,7 @@ fn site_of(tree: &Tree) -> Result<PathBuf, String> {
 }
 
 fn is_made(tree: &Tree, site: &Path) -> bool {
-    site.is_dir() && tree.path(MADE).join(INTERPRETER).is_file()
+    site.is_dir() && was_made(tree)
 }
 
 fn make(tree: &Tree, work: &Path) -> Result<(), String> {
@@ -90,7 +87,7 @@ fn make(tree: &Tree, work: &Path) -> Result<(), String> {
     fs::create_dir_all(work).map_err(|error| io_error(work, &error))?;
     let interpreter = work.join(INTERPRETER);
     let mut cargo = tree.command("cargo");
-    cargo.args(["run", "--quiet", "--package", "netsplit-rewrite", "--"]);
+    cargo.args(["run", "--package", "netsplit-rewrite", "--"]);
     run::stream(cargo.arg(PUBLISHED).arg(&interpreter))?;
     let mut node = tree.command("node");
     run::stream(node.arg(SCRIPT).arg(interpreter).arg(work.join(SITE)))

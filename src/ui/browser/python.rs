@@ -63,8 +63,16 @@ pub(in crate::ui) fn file(name: &str) -> String {
     format!("{}workshop/{name}", site_url::root().or_else(here).unwrap_or_default())
 }
 
+/// Under `trunk serve` in a new checkout, the promise that the workshop's files have been built.
+pub(in crate::ui) fn pending_build() -> Option<Promise> {
+    cfg!(debug_assertions).then(|| Reflect::get(&global(), &"pendingWorkshop".into()).ok()?.dyn_into().ok())?
+}
+
 /// What a function of `start.js` fetches.
 pub(in crate::ui) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function> {
+    if let Some(built) = pending_build() {
+        JsFuture::from(built).await.ok()?;
+    }
     let module = JsFuture::from(import_module(&file("start.js"))).await.ok()?;
     let promise: Promise = call(&module, function, args)?.unchecked_into();
     JsFuture::from(promise).await.ok()?.dyn_into().ok()

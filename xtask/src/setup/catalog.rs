@@ -125,7 +125,17 @@ pub const WASM_BINDGEN: Tool = Tool {
         package: "wasm-bindgen-cli",
         // Its default feature is TLS, which a driver on this machine does not need. Not --locked: its lock file names
         // a package that registries have withdrawn.
-        arguments: &["--no-default-features", "--bin=wasm-bindgen", "--bin=wasm-bindgen-test-runner"],
+        arguments: &[
+            "--no-default-features",
+            "--bin=wasm-bindgen",
+            "--bin=wasm-bindgen-test-runner",
+            "--config=profile.release.opt-level=0",
+            // Every edit of the page waits for these four.
+            "--config=profile.release.package.wasmparser.opt-level=1",
+            "--config=profile.release.package.walrus.opt-level=1",
+            "--config=profile.release.package.wasm-encoder.opt-level=1",
+            "--config=profile.release.package.wasm-bindgen-cli-support.opt-level=1",
+        ],
         c_flags: "",
         takes: "2 minutes",
     }),
@@ -142,7 +152,7 @@ pub const SPLITTER: Tool = Tool {
     conda: None,
     source: Some(Source {
         package: "wasm_split_cli_support",
-        arguments: &["--locked", "--features", "build-binary"],
+        arguments: &["--locked", "--features", "build-binary", "--config=profile.release.opt-level=0"],
         c_flags: "",
         takes: "1 minute",
     }),

@@ -11,7 +11,7 @@ use crate::chunks::io_error;
 use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need, browser};
 use crate::tree::Tree;
-use crate::{bundle, run};
+use crate::{bundle, hook, run};
 
 const RUNNER: &str = "wasm-bindgen-test-runner";
 
@@ -34,15 +34,28 @@ pub fn in_browser(tree: &Tree, has_clippy: bool) -> Command {
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", RUNNER);
     prepare_runner(tree, &mut cargo);
     cargo.args(["test", "--package", "netsplit", "--target", TARGET, "--test", "web"]);
+    // Nobody opens the page of clippy's build, and its tests are over sooner than it could be optimised.
+    cargo.args(if has_clippy { ["--config", "profile.dev.opt-level=0"] } else { hook::PAGE_PROFILE });
     cargo
 }
 
 /// Runs a test program that plain `cargo test` has compiled for wasm, with the runner and the browser of set-up.
 pub fn run_wasm(tree: &Tree, arguments: &[String]) -> Result<(), String> {
+    if arguments.first().is_some_and(|program| has_only_native_tests(Path::new(program))) {
+        run::tell("No test here is for the browser. Run these with `cargo test`, without `--target`.");
+        return Ok(());
+    }
     setup::ready(tree, &[Need::Chrome, Need::Driver, Need::Bindgen])?;
     let mut runner = tree.command(RUNNER);
     prepare_runner(tree, &mut runner);
     run::stream(runner.args(arguments))
+}
+
+/// Cargo's test programs lie in `deps`, unlike the examples of the docs. wasm-bindgen-test exports each of its tests.
+fn has_only_native_tests(program: &Path) -> bool {
+    const EXPORTED_TEST: &[u8] = b"__wbgt_";
+    program.parent().is_some_and(|folder| folder.ends_with("deps"))
+        && fs::read(program).is_ok_and(|bytes| !bytes.windows(EXPORTED_TEST.len()).any(|it| it == EXPORTED_TEST))
 }
 
 fn prepare_runner(tree: &Tree, command: &mut Command) {

@@ -94,6 +94,12 @@ impl Controller {
             );
         }
         match &self.status {
+            Status::Loading if crate::ui::browser::python::pending_build().is_some() => said(
+                "busy",
+                "The workshop is still being built. It will start here in about a minute.",
+                "工坊还在构建，大约一分钟后会在这里自动启动。",
+                Html::default(),
+            ),
             Status::Loading => said("busy", "Loading Python…", "正在加载 Python……", Html::default()),
             Status::Missing => said(
                 "bad",
