@@ -13,9 +13,10 @@ Tasks:
                               address, search engines get a sitemap and chats a picture
   package [--public-url URL]  build, then make target/release-files/: the site as a ZIP, and an
                               executable `netsplit` that carries it
-  workshop                    make the Python interpreter, which `netsplit check` and `cargo test`
-                              read in target/workshop/; the other tasks do so themselves
+  workshop                    make the Python interpreter, which `netsplit check`
+                              reads in target/workshop/; the other tasks do so themselves
   test                        run every kind of check briefly, and say what was left out
+        [--core]              only the engine, the kit, five lessons, and wasm-bindgen-test: the quickest
         [--all]               every check in full; lints and download budgets fail it too
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
@@ -110,6 +111,8 @@ pub enum Depth {
 #[derive(Debug, PartialEq, Eq)]
 pub enum Stages {
     All,
+    /// The native tests of a few crates, and those of wasm-bindgen-test.
+    Core,
     /// Only those that need neither wasm nor a browser.
     Fast,
     /// One, by its name.
@@ -260,8 +263,9 @@ fn test(options: &mut Options) -> Result<Task, String> {
         }
         stages = match option {
             _ if stages != Stages::All => {
-                return Err("`test` takes one of `--fast` and `--only`".into());
+                return Err("`test` takes one of `--core`, `--fast` and `--only`".into());
             }
+            ("--core", None) => Stages::Core,
             ("--fast", None) => Stages::Fast,
             ("--only", joined) => Stages::Only(options.value("--only", joined)?.to_owned()),
             (name, _) => return Err(unknown(name, "test")),
@@ -269,8 +273,11 @@ fn test(options: &mut Options) -> Result<Task, String> {
     }
     let depth = depth.unwrap_or(match stages {
         Stages::Only(_) => Depth::Full,
-        Stages::All | Stages::Fast => Depth::Brief,
+        Stages::All | Stages::Core | Stages::Fast => Depth::Brief,
     });
+    if stages == Stages::Core && depth == Depth::Strict {
+        return Err("`test` takes one of `--core` and `--all`".into());
+    }
     Ok(Task::Test { stages, depth })
 }
 

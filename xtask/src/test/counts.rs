@@ -22,7 +22,7 @@ impl AddAssign for Counts {
     }
 }
 
-/// The summary line of a run. Tools parse it, so the line must contain nothing else.
+/// The summary line of a run. Tools parse it, so nothing may come before the counts.
 impl fmt::Display for Counts {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         write!(f, "{} passed, {} failed", self.passed, self.failed)?;

@@ -47,6 +47,10 @@ const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Ne
 
 /// What comes before every stage.
 const SET_UP: &str = "set-up";
+/// The stage of the native tests.
+const TESTS: &str = "tests";
+/// The stage of wasm-bindgen-test.
+const IN_BROWSER: &str = "tests in the browser";
 /// The last stage.
 const END_TO_END: &str = "end to end";
 
@@ -63,9 +67,9 @@ const STAGES: [Stage; 10] = {
     [
         Stage { name: "format", lane: Lane::Front, needs: always(&[Lints]), run: lints::format },
         Stage { name: "lints", lane: Lane::Front, needs: always(&[Lints]), run: lints::native },
-        Stage { name: "tests", lane: Lane::Front, needs: always(&[Lints, Workshop]), run: native::tests },
+        Stage { name: TESTS, lane: Lane::Front, needs: always(&[Lints, Workshop]), run: native::tests },
         Stage {
-            name: "tests in the browser",
+            name: IN_BROWSER,
             lane: Lane::Beside(2),
             needs: always(&[Wasm, Chrome, Driver, Bindgen]),
             run: browser::components,
@@ -152,39 +156,44 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     Beside::stop(lanes);
     // It has ended long ago, unless set-up failed.
     let _ = compiler.map(JoinHandle::join);
-    run::tell(&report.summary(begun.elapsed(), &left_out(&planned, depth)));
+    let mut left_out = left_out(&planned, depth);
+    left_out.extend((*wanted == Stages::Core).then(|| native::BEYOND_CORE.to_owned()));
+    run::tell(&report.summary(begun.elapsed(), &left_out));
     match report.has_failed() {
         true => Err(String::new()),
         false => Ok(()),
     }
 }
 
-/// The stages whose tools are all there. The others are reported as left out. If that is all of them, the run fails.
+/// The stages whose tools are all there. The others are reported as left out. Without the native tests, the run fails.
 fn provided(stages: &[Stage], depth: Depth, lacking: &[(Need, String)], report: &mut Report) -> Vec<Stage> {
     let mut provided = stages.to_vec();
     provided.retain(|stage| {
         let needs = needs_of(&[*stage], depth);
         let why: Vec<&str> = lacking.iter().filter(|it| needs.contains(&it.0)).map(|it| &*it.1).collect();
-        if !why.is_empty() {
+        if !why.is_empty() && stage.name == TESTS {
+            report.stage(TESTS, &[], || Err(format!("the native tests cannot run: {}", why.join("; "))).into());
+        } else if !why.is_empty() {
             report.leave_out(stage.name, &why);
         }
         why.is_empty()
     });
-    if provided.is_empty() {
-        report.stage("any stage", &[], || Err("none has its tools".to_owned()).into());
-    }
     provided
 }
 
 fn chosen(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
     let is_wanted = |stage: &Stage| match wanted {
         Stages::All => stage.needs(depth).is_some(),
+        Stages::Core => [TESTS, IN_BROWSER].contains(&stage.name),
         Stages::Fast => FAST.contains(&stage.name),
         // `--only` was released with this name. The template is tested as every lesson is.
-        Stages::Only(name) if name == "a new lesson" => stage.name == "tests",
+        Stages::Only(name) if name == "a new lesson" => stage.name == TESTS,
         Stages::Only(name) => stage.name == name,
     };
-    let stages: Vec<Stage> = STAGES.into_iter().filter(is_wanted).collect();
+    let mut stages: Vec<Stage> = STAGES.into_iter().filter(is_wanted).collect();
+    if *wanted == Stages::Core {
+        stages[0] = Stage { needs: always(&[Need::Lints]), run: native::core_tests, ..stages[0] };
+    }
     if let (Stages::Only(name), true) = (wanted, stages.is_empty()) {
         let names = STAGES.map(|stage| format!("`{}`", stage.name));
         return Err(format!("there is no stage `{name}` among {}", names.join(", ")));
@@ -203,7 +212,7 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
     if depth == Depth::Brief && has("lints") {
         left_out.push("the lints of benchmarks".into());
     }
-    if depth == Depth::Brief && has("tests") {
+    if depth == Depth::Brief && has(TESTS) {
         left_out.push("most seeds or cases of each long sweep in which something must hold".into());
     }
     if depth == Depth::Brief && has(END_TO_END) {
@@ -256,8 +265,24 @@ mod tests {
             summary.contains("  - tests in the browser: install chromedriver") && !report.has_failed(),
             "{summary}"
         );
-        let all: Vec<_> = needs().into_iter().map(|need| (need, String::new())).collect();
-        assert!(provided(&stages, Depth::Brief, &all, &mut report).is_empty() && report.has_failed());
+        assert!(summary.ends_with("another tool: tests in the browser)"), "{summary}");
+    }
+
+    #[test]
+    fn a_run_without_the_native_tests_fails_and_says_what_to_install() {
+        for wanted in [Stages::All, Stages::Fast] {
+            let mut report = Report::default();
+            let stages = chosen(&wanted, Depth::Brief).expect("they are there");
+            provided(&stages, Depth::Brief, &[(Need::Workshop, "Install curl".into())], &mut report);
+            assert!(report.has_failed() && report.summary(Default::default(), &[]).contains("Install curl"));
+        }
+    }
+
+    #[test]
+    fn the_core_has_both_kinds_of_test_and_needs_no_python() {
+        assert_eq!(names(&Stages::Core), [TESTS, IN_BROWSER]);
+        let needs = needs_of(&chosen(&Stages::Core, Depth::Brief).expect("they are there"), Depth::Brief);
+        assert_eq!(needs, [Need::Lints, Need::Wasm, Need::Chrome, Need::Driver, Need::Bindgen]);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::Mutex;
 use std::thread::{self, JoinHandle};
 
@@ -23,10 +23,32 @@ const HISTORIES: &str = "NETSPLIT_HISTORIES";
 /// cargo, that variable would have dependencies compiled again, so the binaries are run from here.
 const TIMED: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
+/// Cargo's arguments that select packages.
+type Packages = &'static [&'static str];
+
+const WORKSPACE: Packages = &["--workspace"];
+const CORE: Packages = &[
+    "--package=netsplit-engine",
+    "--package=netsplit-kit",
+    "--package=netsplit-raft",
+    "--package=lesson-retry",
+    "--package=lesson-voting",
+    "--package=lesson-paxos",
+    "--package=lesson-raft",
+    "--package=lesson-consistent-hashing",
+];
+/// What `--core` says that it has left out of this stage.
+pub const BEYOND_CORE: &str = "the native tests of the command line, the page, grading, the workshop and the build tools, \
+    and of all lessons but retry, voting, Paxos, Raft and consistent hashing";
+
 /// `cargo test` for the whole workspace.
 pub fn cargo_test(tree: &Tree) -> Command {
+    cargo_test_of(tree, WORKSPACE)
+}
+
+fn cargo_test_of(tree: &Tree, packages: Packages) -> Command {
     let mut cargo = lints::with_clippy(tree, "cargo");
-    cargo.args(["test", "--workspace"]);
+    cargo.arg("test").args(packages);
     cargo
 }
 
@@ -38,17 +60,21 @@ pub fn compile_ahead(tree: &Tree) -> JoinHandle<()> {
 }
 
 pub fn tests(tree: &Tree, depth: Depth) -> StageResult {
-    run_all(tree, depth).unwrap_or_else(|problem| Err(problem).into())
+    run_all(tree, WORKSPACE, depth).unwrap_or_else(|problem| Err(problem).into())
+}
+
+pub fn core_tests(tree: &Tree, depth: Depth) -> StageResult {
+    run_all(tree, CORE, depth).unwrap_or_else(|problem| Err(problem).into())
 }
 
 /// Runs several binaries at once, since each ends with its slowest test alone on one core.
-fn run_all(tree: &Tree, depth: Depth) -> Result<StageResult, String> {
+fn run_all(tree: &Tree, packages: Packages, depth: Depth) -> Result<StageResult, String> {
     const NO_PANIC: &str = "counting does not panic";
-    let mut binaries = compile(tree)?;
+    let mut binaries = compile(tree, packages)?;
     // The largest tend to take longest.
     binaries.sort_by_key(|(binary, _)| Reverse(binary.metadata().map_or(0, |file| file.len())));
     let results = Mutex::new((Tally::default(), 0));
-    let mut examples = cargo_test(tree);
+    let mut examples = cargo_test_of(tree, packages);
     // They are compiled on one core, and may have to wait for cargo's lock.
     let examples = thread::spawn(move || captured(examples.arg("--doc")));
     let heartbeat = Heartbeat::start("running the tests");
@@ -65,7 +91,7 @@ fn run_all(tree: &Tree, depth: Depth) -> Result<StageResult, String> {
     let (output, ran) = examples.join().expect(NO_PANIC);
     drop(heartbeat);
     let (mut tally, excused) = results.into_inner().expect(NO_PANIC);
-    run::tell("    $ cargo test --workspace --doc");
+    run::tell("    $ cargo test --doc");
     tally.add(&output, ran.map_err(|error| format!("cargo could not run: {error}")));
     Ok(tally.finish().with_skips_up_to(excused, depth))
 }
@@ -107,18 +133,15 @@ fn lacks_histories(line: &str) -> bool {
 }
 
 /// Compiles the tests, and gives each binary with the folder of its package.
-fn compile(tree: &Tree) -> Result<Vec<(PathBuf, PathBuf)>, String> {
-    run::tell("    $ cargo test --workspace --no-run");
-    let _heartbeat = Heartbeat::start("compiling the tests");
-    let mut cargo = cargo_test(tree);
+fn compile(tree: &Tree, packages: Packages) -> Result<Vec<(PathBuf, PathBuf)>, String> {
+    let mut cargo = cargo_test_of(tree, packages);
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
-    let output = cargo.stderr(Stdio::inherit()).output();
-    match output.map_err(|error| format!("cargo could not start: {error}"))? {
-        output if output.status.success() => {
-            Ok(String::from_utf8_lossy(&output.stdout).lines().filter_map(binary).collect())
-        }
-        _ => Err("the tests do not compile".into()),
-    }
+    let mut binaries = Vec::new();
+    let succeeded = run::watch(&mut cargo, |line| match line.find("{\"reason\":") {
+        Some(start) => binaries.extend(binary(&line[start..])),
+        None => run::tell(line),
+    })?;
+    if succeeded { Ok(binaries) } else { Err("the tests do not compile".into()) }
 }
 
 /// The test binary that a message of cargo announces.
@@ -132,6 +155,22 @@ fn binary(message: &str) -> Option<(PathBuf, PathBuf)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_core_compiles_its_five_lessons_and_neither_the_top_crate_nor_python() {
+        let mut cargo = Tree::find().unwrap().command("cargo");
+        let all = run::ask(cargo.args(["tree", "--prefix=none", "--format={p}"]).args(CORE)).unwrap();
+        let names = all.lines().filter_map(|line| line.split(' ').next());
+        let own = std::collections::BTreeSet::from_iter(
+            names.filter(|it| it.starts_with("netsplit") || it.starts_with("lesson-")),
+        );
+        assert_eq!(
+            Vec::from_iter(own).join(" "),
+            "lesson-consistent-hashing lesson-paxos lesson-raft lesson-retry lesson-voting \
+             netsplit-engine netsplit-kit netsplit-press netsplit-raft netsplit-testkit"
+        );
+        assert!(["engine", "kit", "raft"].iter().all(|it| CORE.contains(&&*format!("--package=netsplit-{it}"))));
+    }
 
     #[test]
     fn only_test_binaries_are_run() {

@@ -83,6 +83,8 @@ pub struct Report {
     findings: Vec<String>,
     /// A line for each missing tool of each stage that was left out for it.
     lacks: Vec<String>,
+    /// The names of those stages.
+    without_tools: Vec<String>,
     /// The slowest end-to-end tests. That stage is the longest, and nothing runs beside it.
     slowest: Vec<String>,
 }
@@ -100,6 +102,8 @@ impl Report {
 
     /// Notes a stage whose tools could not be installed, and what to do about each.
     pub fn leave_out(&mut self, name: &str, remedies: &[&str]) {
+        run::tell(&format!("\nThe stage `{name}` will be left out: {}", remedies.join("; ")));
+        self.without_tools.push(name.to_owned());
         self.lines.push(format!("{name:<22} left out"));
         self.lacks.extend(remedies.iter().map(|remedy| format!("{name}: {remedy}")));
     }
@@ -161,7 +165,11 @@ impl Report {
         if !self.findings.is_empty() {
             text += &format!("{}\n\n", self.findings.join("\n"));
         }
-        text + &self.counts.to_string()
+        text += &self.counts.to_string();
+        if !self.without_tools.is_empty() {
+            text += &format!(" (not run, for want of a browser or another tool: {})", self.without_tools.join(", "));
+        }
+        text
     }
 }
 
