@@ -2,7 +2,9 @@
 //! this only lists the files that the tests include, and an edit of prose compiles nothing. For both it lists the
 //! links of stored runs, the terms for the map's search, and the pictures of its tiles.
 
-use netsplit_press::{indexes, prose, records, sources, stored_run_sources, stored_runs, texts, tile_pictures};
+use netsplit_press::{
+    indexes, prose, records, run_tables, sources, stored_run_sources, stored_runs, texts, tile_pictures,
+};
 use std::path::Path;
 use std::{env, fs, process};
 
@@ -31,8 +33,13 @@ fn run() -> Result<(), String> {
         println!("cargo::rerun-if-changed={}", source.display());
     }
     let out = env::var("OUT_DIR").map_err(|error| format!("OUT_DIR: {error}"))?;
-    for (name, table) in [(name, table), ("stored.rs", stored_runs(lessons)?), ("index.rs", index), ("tiles.rs", tiles)]
-    {
+    for (name, table) in [
+        (name, table),
+        ("stored.rs", stored_runs(lessons)?),
+        ("index.rs", index),
+        ("tiles.rs", tiles),
+        ("runs.rs", run_tables(lessons)?.0),
+    ] {
         let path = Path::new(&out).join(name);
         fs::write(&path, table).map_err(|error| format!("{}: {error}", path.display()))?;
     }

@@ -123,6 +123,12 @@ pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "tile.svg", "it is the picture on the lesson's tile")
 }
 
+/// The same for each lesson's `runs.txt`.
+#[doc(hidden)]
+pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
+    table_of(lessons, "runs.txt", "it lists a lesson's stored runs")
+}
+
 /// A lesson without the file has no row.
 fn table_of(lessons: &Path, name: &str, why: &str) -> Result<(String, Vec<PathBuf>), String> {
     let (mut table, mut files) = ("&[\n".to_owned(), Vec::new());

@@ -9,6 +9,9 @@ use crate::lessons::Entry;
 use crate::session::{Breakage, Params};
 use serde_json::{Value, json};
 
+/// Each lesson's `runs.txt`: a name and a link on each line. Playing the runs to get their links would take seconds.
+static RUNS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/runs.rs"));
+
 /// A variant with all that is known of it.
 struct Variant {
     breakage: Breakage,
@@ -21,13 +24,13 @@ struct Variant {
 }
 
 fn variants(entry: &Entry) -> Vec<Variant> {
-    let stored = (entry.stored)();
+    let stored = RUNS.iter().find(|(id, _)| *id == entry.about.id).map_or("", |(_, rows)| rows);
     let known = |breakage: Breakage| {
-        let name = format!("variant.{}", breakage.variant);
+        let name = format!("variant.{} ", breakage.variant);
         Some(Variant {
             label: &entry.variants().find(|it| it.name == breakage.variant)?.label,
             claim: entry.broken_property(&breakage)?.claim,
-            link: stored.iter().find(|run| run.name == name)?.link.clone(),
+            link: stored.lines().find_map(|row| row.strip_prefix(&name))?.to_owned(),
             breakage,
         })
     };

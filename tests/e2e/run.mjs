@@ -40,6 +40,9 @@ const WORKERS = Number(process.env.NETSPLIT_WORKERS ?? Math.min(3, availablePara
 /** The browsers that were needed so far, by the functions that launch them. */
 const browsers = new Map();
 
+/** The milliseconds that the tests of each topic have taken. */
+const spent = new Map();
+
 async function main() {
   const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
   const tags = [...(values.tag ?? []), ...(values.brief ? ['brief'] : [])];
@@ -50,6 +53,8 @@ async function main() {
   const ended = await attemptAll(tests, WORKERS, (test) => attempt(test, site.address));
   for (const browser of browsers.values()) await (await browser).close();
   site.close();
+  const topics = [...spent].sort(([, a], [, b]) => b - a).map(([topic, ms]) => `${topic} ${seconds(ms)}`);
+  console.log(`\nBy topic, with ${WORKERS} tests at once: ${topics.join(', ')}`);
   console.log(`\n${seconds(performance.now() - started)} in all`);
   if (values.brief) console.log(`--brief left out all but ${tests.length} tests.`);
   console.log(summary(ended).join('\n'));
@@ -78,6 +83,8 @@ async function attempt({ name, run, tags }, address) {
     }
     problem = [error.stack ?? String(error), ...visits.problems].join('\n');
   }
+  const [topic] = name.split(':');
+  spent.set(topic, (spent.get(topic) ?? 0) + performance.now() - started);
   const took = seconds(performance.now() - started);
   console.log(`${problem ? 'FAILED' : 'ok    '} ${took.padStart(7)}  ${name}`);
   if (problem) {

@@ -35,12 +35,17 @@ fn the_election_passes_with_each_property_and_its_cost() {
 
 #[test]
 fn many_threads_find_what_one_finds_and_the_link_plays_it() {
-    let source = starter("unique-ids");
-    let checker = Checker::new(Assignment::named("unique-ids").unwrap(), compiled(source));
-    for first in [0, 1_000, u64::MAX - 500] {
+    // The starter's failure blames a restart, which starts a long second search. Once is enough for that.
+    let cases = [
+        ("exactly-once", ADDS_AGAIN, 0),
+        ("exactly-once", ADDS_AGAIN, 1_000),
+        ("unique-ids", starter("unique-ids"), u64::MAX - 500),
+    ];
+    for (id, source, first) in cases {
+        let checker = Checker::new(Assignment::named(id).unwrap(), compiled(source));
         let alone = workshop::check(&checker, first..first + 500, &mut |_| {}).unwrap();
         let seeds = format!("{first}..{}", first + 500);
-        let args = ["check", "unique-ids", "-", "--json", "--seeds", &seeds];
+        let args = ["check", id, "-", "--json", "--seeds", &seeds];
         let output = fed(program().args(args).env("RAYON_NUM_THREADS", "6"), source.as_bytes());
         assert_eq!(output.status.code(), Some(1));
         let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();

@@ -13,6 +13,7 @@ mod session;
 mod size;
 mod skips;
 mod source;
+mod test_programs;
 mod text;
 
 use source::Source;
@@ -93,6 +94,7 @@ fn the_house_is_tidy() {
     assert!(files.len() > 50, "the house was looked at");
     let mut all: Vec<Breach> = files.iter().flat_map(|(path, text)| breaches(path, text)).collect();
     all.extend(lessons::breaches(&files));
+    all.extend(test_programs::breaches(&files));
     let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
     all.extend(names::breaches(&paths));
     all.extend(session::breaches(&paths));

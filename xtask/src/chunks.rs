@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::{env, fs};
 
 use crate::plan::{self, Chunks};
@@ -110,8 +109,7 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
         !ends.is_ok_and(|ends| ends.iter().all(|end| *end <= constants_end))
     };
     let chunks = plan::chunks(&plan::pieces(&script)?, has_variables);
-    let all: Vec<_> = chunks.iter().collect();
-    run::with_progress("chunks joined", &all, |(chunk, pieces)| join(tree, &work, chunk, pieces))?;
+    join(tree, &work, &chunks)?;
     let mut bindgen = tree.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--keep-lld-exports", "--no-typescript"]);
     bindgen.arg("--out-dir").arg(&work).arg(work.join(format!("{PAGE}.wasm")));
@@ -166,9 +164,20 @@ fn rust_flags() -> String {
     flags.trim().to_owned()
 }
 
-/// Joins pieces to one chunk. Each takes memory, table and stack pointer from the page; a first module
+/// Joins the pieces of every chunk. The arguments go through a file: there are hundreds of pieces, and Windows takes a
+/// command of at most 32,767 characters.
+fn join(tree: &Tree, work: &Path, chunks: &Chunks) -> Result<(), String> {
+    let merges = chunks.iter().map(|(chunk, pieces)| prepare_merge(work, chunk, pieces));
+    let merges = serde_json::Value::from(merges.collect::<Result<Vec<_>, _>>()?);
+    let list = work.join("merges.json");
+    fs::write(&list, merges.to_string()).map_err(|error| io_error(&list, &error))?;
+    // Not the native wasm-merge: that of conda-forge is too old to join these modules.
+    run::stream(tree.command("node").current_dir(work).arg(tree.path("xtask/merge.mjs")).arg(list))
+}
+
+/// Gives wasm-merge's arguments for one chunk. Each piece takes memory, table and stack pointer from the page; a first module
 /// takes them once and passes them on, or else the chunk would get several memories.
-fn join(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Result<(), String> {
+fn prepare_merge(work: &Path, chunk: &str, pieces: &[String]) -> Result<Vec<String>, String> {
     let mut imports = Vec::new();
     for piece in pieces {
         let path = work.join(format!("{piece}.wasm"));
@@ -181,24 +190,13 @@ fn join(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Result<(), 
     }
     let first = work.join(format!("{chunk}.imports.wasm"));
     fs::write(&first, wasm::passing_on(GIVEN, &imports)).map_err(|error| io_error(&first, &error))?;
-    run::quietly(&mut merge(tree, work, chunk, pieces))
-}
-
-/// The command for [`join`]. It runs in `work` and names no folder for the pieces: there are hundreds, and Windows takes
-/// a command of at most 32,767 characters.
-fn merge(tree: &Tree, work: &Path, chunk: &str, pieces: &[String]) -> Command {
-    // Not the native one: that of conda-forge is too old to join these modules.
-    let mut merge = tree.command("node");
-    merge.current_dir(work);
-    // It ends before Node's optimising compiler would pay, which takes more than half of its time.
-    merge.arg("--liftoff-only");
-    merge.arg(tree.path("node_modules/binaryen/bin/wasm-merge"));
-    merge.args(FEATURES).arg(format!("{chunk}.imports.wasm")).arg(SPLIT);
+    let mut arguments = Vec::from_iter(FEATURES.iter().map(|it| (*it).to_owned()));
+    arguments.extend([format!("{chunk}.imports.wasm"), SPLIT.to_owned()]);
     for (place, piece) in pieces.iter().enumerate() {
-        merge.arg(format!("{piece}.wasm")).arg(format!("c{place}"));
+        arguments.extend([format!("{piece}.wasm"), format!("c{place}")]);
     }
-    merge.arg("-g").arg("-o").arg(format!("{chunk}.wasm"));
-    merge
+    arguments.extend(["-g".to_owned(), "-o".to_owned(), format!("{chunk}.wasm")]);
+    Ok(arguments)
 }
 
 /// Makes wasm files small, as many at once as there are cores.
@@ -331,16 +329,6 @@ mod tests {
     #[test]
     fn a_script_of_another_wasm_bindgen_is_an_error() {
         assert!(glued("let wasm;", &page()).is_err());
-    }
-
-    #[test]
-    fn the_command_that_joins_pieces_is_short_enough_in_a_deep_checkout() {
-        let tree = Tree::at(Path::new(&"folder/".repeat(25)));
-        let work = tree.path("target/xtask/page");
-        let pieces: Vec<String> = (1000..2000).map(|number| format!("chunk_{number}")).collect();
-        let command = merge(&tree, &work, "raft", &pieces);
-        assert_eq!(command.get_current_dir(), Some(work.as_path()));
-        assert!(command.get_args().map(|word| word.len() + 1).sum::<usize>() < 32_767);
     }
 
     #[test]

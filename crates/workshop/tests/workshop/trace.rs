@@ -18,7 +18,11 @@ fn sides_of(id: &str, source: &str, first_seed: u64) -> Vec<String> {
     let checker = checker(id, source);
     let seed = (first_seed..500).find(|seed| checker.fails(*seed).unwrap());
     let failure = checker.failure(seed.unwrap()).unwrap().unwrap();
-    let trace = traced(source, &*failure.scenario.play(assignment(id), &program(source)));
+    told_sides(source, &*failure.scenario.play(assignment(id), &program(source)))
+}
+
+fn told_sides(source: &str, run: &dyn Session) -> Vec<String> {
+    let trace = traced(source, run);
     let texts = trace.sides().into_iter().map(|side| told(&trace, &side.steps));
     texts.collect()
 }
@@ -99,7 +103,11 @@ fn a_cost_that_is_too_high_names_the_type_of_message() {
 
 #[test]
 fn each_leader_is_shown_with_its_votes_and_their_senders() {
-    let sides = wrong("election", "vote-in-memory");
+    // The link that `netsplit check` gave. It spends half a minute looking for a run that needs no restart.
+    let link = CodeLink::read(include_str!("../vote-in-memory.txt").trim()).unwrap();
+    let mut run = link.load(&program(&link.source)).unwrap();
+    while run.replay().is_some() {}
+    let sides = told_sides(&link.source, &*run);
     assert_eq!(sides.len(), 2);
     for side in &sides {
         for part in [" gets vote(", " sends vote(", " gets ask("] {
