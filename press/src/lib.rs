@@ -53,6 +53,19 @@ const SOURCES: [&str; 3] = ["glossary.txt", "en.md", "zh-CN.md"];
 /// What tests record of a lesson.
 const RECORDED: [&str; 3] = ["runs.txt", "digests.txt", "measured.txt"];
 
+/// Where a lesson has a file. What tests write is in `recorded/`, and what must never change in `released/`. A lesson from a
+/// template before 0.1.6 has those files at the top of its folder, with all others.
+#[doc(hidden)]
+pub fn find_file(folder: &Path, name: &str) -> Option<PathBuf> {
+    ["recorded", "released", ""].into_iter().map(|part| folder.join(part).join(name)).find(|path| path.exists())
+}
+
+/// The same for a file that tests write, also if they have not done so yet.
+#[doc(hidden)]
+pub fn record_path(folder: &Path, name: &str) -> PathBuf {
+    find_file(folder, name).unwrap_or_else(|| folder.join("recorded").join(name))
+}
+
 /// The glossary of every lesson in a folder of lessons: the lesson's name, and its terms.
 pub fn glossaries(lessons: &Path) -> Result<Vec<(String, Glossary)>, String> {
     let of = |folder: PathBuf| Ok((lesson_name(&folder)?, glossary_of(&folder)?));
@@ -68,7 +81,7 @@ fn glossary_of(folder: &Path) -> Result<Glossary, String> {
 /// The stored runs of every lesson: its name, and a line for each run with its name and link.
 pub fn runs(lessons: &Path) -> Result<Vec<(String, String)>, String> {
     let of = |folder: PathBuf| {
-        let path = folder.join("runs.txt");
+        let path = record_path(&folder, "runs.txt");
         let runs = fs::read_to_string(&path);
         let runs = runs.map_err(|error| {
             let path = path.display();
@@ -86,7 +99,11 @@ pub fn records(lessons: &Path) -> Result<String, String> {
     for folder in folders(lessons)? {
         let lesson = lesson_name(&folder)?;
         for file in SOURCES.into_iter().chain(RECORDED) {
-            let path = std::path::absolute(folder.join(file));
+            let path = std::path::absolute(if RECORDED.contains(&file) {
+                record_path(&folder, file)
+            } else {
+                folder.join(file)
+            });
             let path = path.map_err(|error| format!("{}: {error}", folder.display()))?;
             table += &format!("    ({lesson:?}, {file:?}, include_str!({path:?})),\n");
         }
@@ -133,8 +150,7 @@ pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
 fn table_of(lessons: &Path, name: &str, why: &str) -> Result<(String, Vec<PathBuf>), String> {
     let (mut table, mut files) = ("&[\n".to_owned(), Vec::new());
     for folder in folders(lessons)? {
-        let file = folder.join(name);
-        if let Some(lesson) = folder.file_name().filter(|_| file.exists()) {
+        if let Some((lesson, file)) = folder.file_name().zip(find_file(&folder, name)) {
             table += &format!("    ({lesson:?}, {:?}),\n", read(&file, why)?);
             files.push(file);
         }
@@ -151,7 +167,9 @@ pub fn stored_run_sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
 /// A lesson's `runs.txt`, which a new lesson may lack yet, and the `released*.txt` of each release that had the lesson.
 fn run_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let at = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let mut lists = vec![folder.join("runs.txt")];
+    let mut lists = vec![record_path(folder, "runs.txt")];
+    let released = folder.join("released");
+    let folder = if released.is_dir() { &released } else { folder };
     for entry in fs::read_dir(folder).map_err(at)? {
         let name = entry.map_err(at)?.file_name();
         let name = name.to_string_lossy();

@@ -2,6 +2,7 @@
 // solutions of every lesson, ten to a student. Memory is the peak of the page's process with its thread, on Linux.
 // The targets are 500 MB, and no task over 200 ms.
 
+import { existsSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { Visits, launch } from './browser.mjs';
@@ -13,7 +14,8 @@ const inTree = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url)
 
 const solutions = [];
 for (const lesson of await readdir(inTree('lessons'))) {
-  const runs = await readFile(inTree(`lessons/${lesson}/runs.txt`), 'utf8');
+  const places = ['recorded/runs.txt', 'runs.txt'].map((file) => inTree(`lessons/${lesson}/${file}`));
+  const runs = await readFile(places.find(existsSync), 'utf8');
   for (const [, task, link] of runs.matchAll(/^task\.(\S+) (\S+)/gm)) solutions.push(`${lesson}/${task},${link}`);
 }
 const lines = Array.from({ length: HAND_INS }, (_, nth) => `Student ${Math.floor(nth / 10)},${solutions[nth % solutions.length]}`);

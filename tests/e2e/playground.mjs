@@ -129,7 +129,9 @@ async function playsLecture(visits, id) {
 
 /** What the native tests recorded. A lesson from an older template has no playground, and no record. */
 const RECORDS = {};
-for (const { id } of LESSONS) RECORDS[id] = await readFile(new URL(`../../lessons/${id}/playground.txt`, import.meta.url), 'utf8').catch(() => null);
+const recordIn = (folder) => readFile(new URL(`../../lessons/${folder}/playground.txt`, import.meta.url), 'utf8').catch(() => null);
+for (const { id } of LESSONS) RECORDS[id] = (await recordIn(`${id}/recorded`)) ?? (await recordIn(id));
+assert.ok(RECORDS.raft, 'the records are found');
 
 export default {
   ...forEachLesson([], (about) => (RECORDS[about.id] ? { 'its presses give two outcomes, which can be read on every screen': (visits) => playsEverywhere(visits, about) } : {})),

@@ -68,7 +68,7 @@ fn what_a_stored_run_does_or_offers_is_listed() {
         let acts = offers(&lesson, "requests").chain(offers(&lesson, "lies"));
         let known: BTreeSet<String> = acts.filter_map(|(act, _)| verb(act)).collect();
         let id = entry.about.id;
-        let runs = std::fs::read_to_string(format!("lessons/{id}/runs.txt"));
+        let runs = std::fs::read_to_string(crate::common::record_path(id, "runs.txt"));
         for line in runs.expect("every lesson has stored runs").lines() {
             let (_, link) = line.split_once(' ').expect("a name and a link");
             let run = (entry.open_link)(link).expect("a stored run opens");

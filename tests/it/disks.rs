@@ -123,6 +123,6 @@ fn a_violation_of_paxos_names_the_assumption_only_after_a_disk_lost_data() {
     };
     let wiped = include_str!("cli_grade/cases/quirks/short-of-the-text.csv");
     assert!(is_named(wiped.trim().rsplit_once("run=").unwrap().1));
-    let mut stored = include_str!("../../lessons/paxos/runs.txt").lines();
+    let mut stored = include_str!("../../lessons/paxos/recorded/runs.txt").lines();
     assert!(!is_named(stored.find_map(|it| it.strip_prefix("task.break-ballots ")).unwrap()));
 }

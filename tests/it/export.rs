@@ -309,7 +309,7 @@ fn a_history_stays_readable_after_a_client_gives_up_or_crashes() {
 fn every_lesson_exports_a_run_in_every_format() {
     for entry in lessons::all() {
         let id = entry.about.id;
-        let runs = std::fs::read_to_string(format!("lessons/{id}/runs.txt"));
+        let runs = std::fs::read_to_string(crate::common::record_path(id, "runs.txt"));
         let runs = runs.expect("every lesson has stored runs");
         let link = runs.split_whitespace().nth(1).expect("a name and a link");
         let run = (entry.open_link)(link).expect("a stored run opens");

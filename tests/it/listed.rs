@@ -75,7 +75,7 @@ fn the_name_of_an_experiment_is_its_own() {
 #[test]
 fn the_stored_runs_of_the_first_release_are_all_kept() {
     let folders = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons")).unwrap();
-    let read = |folder: std::fs::DirEntry| std::fs::read_to_string(folder.path().join("released.txt")).ok();
+    let read = |folder: std::fs::DirEntry| std::fs::read_to_string(folder.path().join("released/released.txt")).ok();
     let files: Vec<String> = folders.flatten().filter_map(read).collect();
     let runs = files.iter().flat_map(|file| file.lines());
     assert_eq!((files.len(), runs.count()), (21, 601));

@@ -214,7 +214,7 @@ fn a_no_op_commits_the_entries_of_earlier_terms() {
 fn every_published_schedule_is_stored_and_linked_from_its_lesson() {
     for lesson in ["raft", "paxos"] {
         let folder = format!("lessons/{lesson}");
-        let runs = std::fs::read_to_string(format!("{folder}/runs.txt")).expect("it is there");
+        let runs = std::fs::read_to_string(format!("{folder}/recorded/runs.txt")).expect("it is there");
         let files = std::fs::read_dir(format!("{folder}/scripts")).expect("it is there");
         let names = files.flatten().map(|file| file.file_name().to_string_lossy().replace(".txt", ""));
         let names: Vec<_> = names.filter(|name| name.starts_with("published.")).collect();

@@ -101,7 +101,7 @@ pub fn record(tree: &Tree, id: &str) -> Result<(), String> {
         cargo.args(["test", "--quiet", "--package", &package, "--test", "lesson"]);
         run::stream(cargo.args(["--", "--exact", test]).env("NETSPLIT_WRITE", "1"))?;
         // Cargo also succeeds when no test has that name.
-        tree.read(&format!("lessons/{id}/{file}"))?;
+        tree.read(&format!("lessons/{id}/{file}")).or_else(|_| tree.read(&format!("lessons/{id}/recorded/{file}")))?;
     }
     Ok(())
 }
@@ -184,7 +184,7 @@ fn template_files(tree: &Tree, folder: &str) -> Result<Vec<String>, String> {
     for entry in fs::read_dir(&path).map_err(|error| io_error(&path, &error))? {
         let entry = entry.map_err(|error| io_error(&path, &error))?;
         let name = entry.file_name().to_string_lossy().into_owned();
-        if name.starts_with('.') || RECORDS.iter().any(|(record, _)| *record == name) {
+        if name.starts_with('.') || name == "recorded" {
             continue;
         }
         match entry.path().is_dir() {
@@ -280,8 +280,8 @@ mod tests {
             assert!(files.contains_key(&format!("lessons/two-words/{file}")), "{file}");
         }
         for (record, _) in RECORDS {
-            assert!(tree.path(TEMPLATE).join(record).exists(), "{record}");
-            assert!(!files.contains_key(&format!("lessons/two-words/{record}")), "{record}");
+            assert!(tree.path(TEMPLATE).join("recorded").join(record).exists(), "{record}");
+            assert!(!files.contains_key(&format!("lessons/two-words/recorded/{record}")), "{record}");
         }
         for (path, text) in files.iter().filter(|(path, _)| path.starts_with("lessons/")) {
             let letters = format!("{path}{text}").to_lowercase().replace(['-', '_', ' '], "");

@@ -93,20 +93,28 @@ impl Tested {
         }
     }
 
-    /// A file of its folder.
+    pub(crate) fn path(&self, file: &str) -> std::path::PathBuf {
+        #[cfg(not(target_arch = "wasm32"))]
+        if let Some(path) = netsplit_press::find_file(self.folder(), file) {
+            return path;
+        }
+        self.folder().join(file)
+    }
+
+    /// A file of its folder, or of `recorded/` or `released/` in it.
     pub fn read(&self, file: &str) -> String {
         if let Files::Included(files) = self.files {
             let found = files.iter().find(|row| (row.0, row.1) == (self.about.id, file));
             return found.expect("build.rs lists it").2.to_owned();
         }
-        let path = self.folder().join(file);
+        let path = self.path(file);
         let text = std::fs::read_to_string(&path);
         text.unwrap_or_else(|error| panic!("{}: {error}", path.display()))
     }
 
     /// The rows of a file that not every lesson has, without blank lines and comments.
     pub fn rows(&self, file: &str) -> Vec<String> {
-        if !self.folder().join(file).exists() {
+        if !self.path(file).exists() {
             return Vec::new();
         }
         let is_row = |line: &&str| !line.is_empty() && !line.starts_with('#');
@@ -116,8 +124,11 @@ impl Tested {
 
     /// Compares what a test found with what is recorded in a file. With `NETSPLIT_WRITE=1` it writes the file instead.
     pub fn compare(&self, file: &str, found: &str) {
+        #[cfg(not(target_arch = "wasm32"))]
         if std::env::var_os("NETSPLIT_WRITE").is_some() {
-            let written = std::fs::write(self.folder().join(file), found);
+            let path = netsplit_press::record_path(self.folder(), file);
+            let written =
+                path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(&path, found));
             return written.unwrap_or_else(|error| panic!("{file}: {error}"));
         }
         let (lesson, recorded) = (self.about.id, self.read(file));

@@ -55,7 +55,7 @@ fn links_and_scripts_name_the_work_limit() {
 #[test]
 fn grading_names_the_limit_and_continues() {
     let costly = costly_link();
-    let mut runs = include_str!("../../../lessons/raft/runs.txt").lines();
+    let mut runs = include_str!("../../../lessons/raft/recorded/runs.txt").lines();
     let good = runs.find_map(|line| line.strip_prefix("task.two-terms "));
     let good = good.expect("the task has a solution");
     let list = format!("Eve,lost-entry,{costly}\nAda,two-terms,{good}\n");

@@ -359,7 +359,7 @@ fn a_history_is_judged() {
     let raft = judged(&["run", "raft", "--param", "write_every_ms=200", "--history", "--until", "5s"]);
     assert_eq!(raft["verdict"], "linearizable");
     assert!(raft["order"].as_array().is_some_and(|order| order.len() > 5), "{raft}");
-    let runs = std::fs::read_to_string("lessons/voting/runs.txt").expect("it is there");
+    let runs = std::fs::read_to_string("lessons/voting/recorded/runs.txt").expect("it is there");
     let link = runs.lines().find_map(|line| line.strip_prefix("variant.reads-one "));
     let link = link.expect("the variant has a stored run");
     let voting = judged(&["run", "voting", "--link", link, "--history"]);

@@ -32,7 +32,7 @@ fn every_note_of_the_stored_runs_keeps_its_name_and_its_fields() {
         }
     });
     for (id, notes) in lessons {
-        let path = format!("lessons/{id}/notes.txt");
+        let path = crate::common::record_path(id, "notes.txt");
         let recorded = std::fs::read_to_string(&path).unwrap_or_default();
         let released = RELEASED.lines().filter_map(|line| line.strip_prefix(id)?.strip_prefix(' '));
         for line in recorded.lines().chain(released) {

@@ -18,7 +18,7 @@ pub fn for_each_run(check: impl FnMut(&Entry, &dyn Session, &str)) {
 fn for_chosen_runs(choose: fn(Vec<&str>) -> Vec<&str>, mut check: impl FnMut(&Entry, &dyn Session, &str)) {
     for entry in lessons::all() {
         let id = entry.about.id;
-        let runs = std::fs::read_to_string(format!("lessons/{id}/runs.txt"));
+        let runs = std::fs::read_to_string(crate::common::record_path(id, "runs.txt"));
         let runs = runs.expect("every lesson has stored runs");
         for line in choose(runs.lines().collect()) {
             let (name, link) = line.split_once(' ').expect("a name and a link");

@@ -74,7 +74,7 @@ pub fn script(entry: &Entry, random: &mut Random) -> String {
 pub fn solutions() -> Vec<[String; 3]> {
     let mut all = Vec::new();
     for id in lessons::all().iter().map(|entry| entry.about.id) {
-        let path = format!("lessons/{id}/runs.txt");
+        let path = crate::common::record_path(id, "runs.txt");
         let runs = std::fs::read_to_string(path).expect("every lesson has stored runs");
         let tasks = runs.lines().filter_map(|line| line.strip_prefix("task.")?.split_once(' '));
         all.extend(tasks.map(|(task, link)| [id, task, link].map(str::to_owned)));

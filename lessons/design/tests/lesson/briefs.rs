@@ -16,7 +16,7 @@ fn seeds() -> Vec<u64> {
 
 /// `winners.txt` has each brief's name before each design that wins it.
 fn winners(level: Level) -> Vec<Choices> {
-    let rows = include_str!("../../winners.txt").lines().filter_map(|row| row.split_once(' '));
+    let rows = include_str!("winners.txt").lines().filter_map(|row| row.split_once(' '));
     rows.filter(|(id, _)| brief(id) == level).map(|(_, words)| Choices::parse(words).unwrap()).collect()
 }
 
