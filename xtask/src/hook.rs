@@ -20,6 +20,8 @@ use crate::workshop;
 pub const PAGE_PROFILE: [&str; 2] = ["--config", ".cargo/page.toml"];
 /// In the site: `pending` while the workshop is first built. `xtask/pending-workshop.js` reads it.
 const WORKSHOP_STATE: &str = "workshop-state.txt";
+/// In cargo's folder: why the workshop's first build failed. Otherwise every edit would try to install Node again.
+const WORKSHOP_FAILURE: &str = "xtask/workshop-failure.txt";
 /// A page has this only under `trunk serve`, in the script that reloads it.
 const RELOAD_SOCKET: &str = ".well-known/trunk/ws";
 
@@ -46,7 +48,11 @@ pub fn complete(tree: &Tree) -> Result<(), String> {
     site::link_all(&folder, &staged)?;
     let index = staged.join("index.html");
     let mut html = fs::read_to_string(&index).map_err(|error| io_error(&index, &error))?;
-    if html.contains(RELOAD_SOCKET) && !is_release && !workshop::was_made(tree) {
+    let is_first = html.contains(RELOAD_SOCKET) && !is_release && !workshop::was_made(tree);
+    let failure = tree.compiled(WORKSHOP_FAILURE);
+    if is_first && failure.exists() {
+        workshop::warn(&format!("{} says why", failure.display()));
+    } else if is_first {
         write(&staged.join(WORKSHOP_STATE), "pending")?;
         html = html.replacen(
             "</head>",
@@ -66,9 +72,12 @@ pub fn complete(tree: &Tree) -> Result<(), String> {
 pub fn add_workshop(tree: &Tree) -> Result<(), String> {
     let dist = trunks_folder("TRUNK_DIST_DIR")?;
     let staged_state = trunks_folder("TRUNK_STAGING_DIR")?.join(WORKSHOP_STATE);
+    // Each edit starts this task again, until the workshop is there.
+    let _turn = tree.lock("workshop");
     // The address of the site should stay the last thing on the screen, so only a failure is shown in full.
     run::say(
-        "The workshop follows in about a minute. For that, Node and the packages of package-lock.json are installed.",
+        "The workshop follows in about a minute. For that, Node and the packages of package-lock.json are installed, \
+         and curl if it is missing, which may ask for your password.",
     );
     let made = run::quietly(xtask()?.arg("workshop"));
     // Trunk is about to replace the served site by a staged one.
@@ -78,7 +87,10 @@ pub fn add_workshop(tree: &Tree) -> Result<(), String> {
     let is_there = dist.join(workshop::FOLDER).exists();
     match made.and_then(|()| if is_there { Ok(()) } else { workshop::put(tree, &dist) }) {
         Ok(()) => run::say("The workshop is ready."),
-        Err(problem) => workshop::warn(&problem),
+        Err(problem) => {
+            workshop::warn(&problem);
+            write(&tree.compiled(WORKSHOP_FAILURE), &problem)?;
+        }
     }
     write(&dist.join(WORKSHOP_STATE), "done")
 }

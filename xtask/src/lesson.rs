@@ -126,11 +126,16 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
     let run_in_copy = |mut command: Command, words: &[&str]| {
         command.current_dir(&top).env("CARGO_TARGET_DIR", &compiled).env("NETSPLIT_DIST", &dist);
         command.env("NETSPLIT_CLI", compiled.join(format!("debug/netsplit{EXE_SUFFIX}")));
-        // Nothing here needs to be fast, and optimising takes most of a build's time.
-        run::stream(command.env("CARGO_PROFILE_DEV_OPT_LEVEL", "0").args(words))
+        run::stream(command.args(words))
     };
-    run_in_copy(tree.command("cargo"), &["xtask", "new-lesson", ID])?;
-    run_in_copy(tree.command("cargo"), &["build", "--bin", "netsplit"])?;
+    // Only the page needs to be fast, and optimising takes most of a build's time.
+    let unoptimised = || {
+        let mut cargo = tree.command("cargo");
+        cargo.env("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
+        cargo
+    };
+    run_in_copy(unoptimised(), &["xtask", "new-lesson", ID])?;
+    run_in_copy(unoptimised(), &["build", "--bin", "netsplit"])?;
     run_in_copy(tree.command("trunk"), &["build", "--dist", &dist.to_string_lossy()])?;
     run_in_copy(browser::node(tree), &["tests/e2e/run.mjs", "--lesson", ID])
 }

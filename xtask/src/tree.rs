@@ -2,6 +2,7 @@
 
 use std::env::{self, consts};
 use std::ffi::OsString;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -45,6 +46,14 @@ impl Tree {
         self.target.join(relative)
     }
 
+    /// Waits until no other task holds the lock of this name, and holds it until the result is dropped. Where files cannot
+    /// be locked, a task that runs alone still works.
+    #[must_use]
+    pub fn lock(&self, name: &str) -> Option<File> {
+        fs::create_dir_all(&self.target).ok()?;
+        File::create(self.compiled(&format!("{name}.lock"))).ok().filter(|file| file.lock().is_ok())
+    }
+
     /// The folder that a tool is installed to.
     pub fn folder_of(&self, tool: &Tool) -> PathBuf {
         self.among_tools(&format!("{}-{}", tool.name, tool.version))
@@ -57,7 +66,7 @@ impl Tree {
 
     /// The text of a file in the checkout, with the line ends of Unix.
     pub fn read(&self, relative: &str) -> Result<String, String> {
-        std::fs::read_to_string(self.path(relative))
+        fs::read_to_string(self.path(relative))
             .map(|text| text.replace("\r\n", "\n"))
             .map_err(|error| format!("cannot read {relative}: {error}"))
     }

@@ -2,7 +2,6 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use netsplit_python::{Call, Module, Op, Python, Runtime};
-use std::path::Path;
 use std::rc::Rc;
 
 const HANDLER_FUEL: u32 = 2_000_000;

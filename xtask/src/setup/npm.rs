@@ -13,9 +13,7 @@ const STAMP: &str = "node_modules/.installed-package-lock.json";
 /// Installs Node, and the packages.
 pub fn ready(tree: &Tree) -> Result<(), String> {
     // `serve` makes the workshop in the background, so two tasks may get here at once.
-    let turn = fs::create_dir_all(tree.compiled("")).and_then(|()| fs::File::create(tree.compiled("npm.lock")));
-    // Where files cannot be locked, a task that runs alone still works.
-    let _turn = turn.and_then(|file| file.lock().map(|()| file));
+    let _turn = tree.lock("npm");
     tools::ready(tree, &catalog::NODE)?;
     let lock = tree.read("package-lock.json")?;
     if tree.read(STAMP).is_ok_and(|installed| installed == lock) {
