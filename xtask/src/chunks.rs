@@ -171,8 +171,9 @@ fn join(tree: &Tree, work: &Path, chunks: &Chunks) -> Result<(), String> {
     let merges = serde_json::Value::from(merges.collect::<Result<Vec<_>, _>>()?);
     let list = work.join("merges.json");
     fs::write(&list, merges.to_string()).map_err(|error| io_error(&list, &error))?;
-    // Not the native wasm-merge: that of conda-forge is too old to join these modules.
-    run::stream(tree.command("node").current_dir(work).arg(tree.path("xtask/merge.mjs")).arg(list))
+    run::say(&format!("Joining the pieces of {} chunks, which takes about half a minute.", chunks.len()));
+    // Not the native wasm-merge: that of conda-forge is too old to join these modules. It warns about the names in every piece.
+    run::quietly(tree.command("node").current_dir(work).arg(tree.path("xtask/merge.mjs")).arg(list))
 }
 
 /// Gives wasm-merge's arguments for one chunk. Each piece takes memory, table and stack pointer from the page; a first module

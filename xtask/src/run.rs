@@ -65,7 +65,7 @@ fn is_cargo(command: &Command) -> bool {
     command.get_program() == "cargo"
 }
 
-/// Runs one of many similar commands. Its words and its output are shown only if it fails.
+/// Runs a command. Its words and its output are shown only if it fails.
 pub fn quietly(command: &mut Command) -> Result<(), String> {
     let mut output = String::new();
     match lines(command, &mut |line| output.extend(["\n", line])) {
