@@ -70,7 +70,7 @@ fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, Fau
         let is_in_sentence = can_continue
             && indented == Indented::Continues
             && all.last().filter(is_sentence).is_some_and(|last| indent > last.indent);
-        if words.is_empty() || !is_in_sentence && (words == "#" || words.starts_with("# ")) {
+        if words.is_empty() || !is_in_sentence && words.split_whitespace().next() == Some("#") {
             can_continue = false;
             continue;
         }

@@ -50,6 +50,7 @@ fn a_file_opens_as_people_save_and_type_it() {
         ("has a key", "has\na key"),
         ("客户端", "客户\n端"),
         ("Week 3:", "Week\n  3:"),
+        ("Format: 1", "#\u{a0}A comment\nFormat: 1"),
         ("Run: 2.", "Run: https://example.org/#/lesson/x?run=2.\n"),
     ] {
         assert!(file.contains(clean));
