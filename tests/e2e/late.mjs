@@ -62,6 +62,8 @@ const everyControl = (screen) => async (visits) => {
       await release(page);
       await page.locator(WAITING).first().waitFor({ state: 'detached' });
     }
+    // What is still loading may yet show trouble, and leaving the page would break it off.
+    await page.waitForFunction(() => globalThis.pending.loads === 0);
     assert.deepEqual(await page.locator(TROUBLE).allTextContents(), [], name);
     isFresh = waits || name === null || name === 'language';
     if (isFresh) {

@@ -148,7 +148,8 @@ export default {
     const graded = await grading.locator('[data-solved]').evaluateAll((all) =>
       all.map((row) => [row.cells[0].textContent, row.cells[1].textContent, row.dataset.solved === 'true', row.cells[3].textContent]),
     );
-    assert.deepEqual(graded, rows);
+    const titles = { 'raft/two-terms': 'Two leaders, one after the other' };
+    assert.deepEqual(graded, rows.map(([name, id, ...rest]) => [name, titles[id] ?? id, ...rest]));
     await task.getByRole('link', { name: /Open the run/ }).click();
     await lesson.page.locator('.banner').waitFor();
     assert.ok((await lesson.status()).step > 0);

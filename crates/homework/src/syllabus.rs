@@ -380,9 +380,10 @@ mod tests {
         for list in ["level-1", "brief-a;brief-a", "brief-a:%4", &format!("brief-a:{}", "x".repeat(61))] {
             assert!(Syllabus::read(&format!("b={list}&l=design&v=1")).is_err(), "{list}");
         }
-        let add = |course: Syllabus, task: &&str| course.with_brief(brief(task, &"长".repeat(STORY_CHARS_MAX)));
-        let fits =
-            |count| ["brief-a", "brief-b", "brief-c"][..count].iter().try_fold(Syllabus::default(), add).is_some();
-        assert_eq!([2, 3].map(fits), [true, false]);
+        // A long link is compressed, so no character may come twice.
+        let story = |nth: usize| String::from_iter(('一'..).skip(nth * STORY_CHARS_MAX).take(STORY_CHARS_MAX));
+        let add = |course: Syllabus, nth| course.with_brief(brief(&format!("brief-a{nth}"), &story(nth)));
+        let fits = |count| (0..count).try_fold(Syllabus::default(), add).is_some();
+        assert_eq!([2, 20].map(fits), [true, false]);
     }
 }
