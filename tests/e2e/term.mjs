@@ -105,8 +105,12 @@ export default {
     const rows = printed('grade', download, '--course', course, '--seeds', '100..120').stdout;
     assert.equal(String(await saved(page, 'save-grades')), `\ufeff${rows}`);
     assert.ok(rows.includes(hashOf(await page.locator('[data-solved=false] a').getAttribute('href'))));
+    // axe takes a field that is half scrolled under the bar for a small one.
+    await page.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await findings(page), []);
     await page.getByRole('link', { name: 'Open the course' }).click();
+    // The page for teachers has links of the same name.
+    await page.locator('[data-role=grading]').waitFor({ state: 'detached' });
     const door = await page.getByRole('link', { name: 'Exactly once' }).getAttribute('href');
     assert.equal(door, '#/lesson/workshop?task=exactly-once&course=py=exactly-once&l=&v=1');
   },
