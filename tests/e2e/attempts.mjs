@@ -1,5 +1,7 @@
 // In which order tests are tried, and what a run says at its end.
 
+const PROBLEM_CHARS_MAX = 400;
+
 /**
  * Tries the tests, `workers` at a time, and then each failed one once more, alone. `attempt` gives `passed`, `failed` or
  * `skipped`. Returns the names of the tests by how they ended; one that passed only the second time is `flaky`.
@@ -19,11 +21,15 @@ export async function attemptAll(tests, workers, attempt) {
   return ended;
 }
 
-/** The last lines of a run. xtask/src/test/named.rs and counts.rs read them. */
-export function summary({ passed, flaky, failed, skipped }) {
+/**
+ * The last lines of a run. xtask/src/test/named.rs and counts.rs read them. They repeat the beginning of each test's entry
+ * in `problems`, since often only the end of a long log is kept.
+ */
+export function summary({ passed, flaky, failed, skipped }, problems = new Map()) {
+  const told = (name) => (problems.has(name) ? `${name} (${problems.get(name).replaceAll(/\s+/g, ' ').slice(0, PROBLEM_CHARS_MAX)})` : name);
   return [
-    ...flaky.map((name) => `Flaky: ${name}`),
-    ...failed.map((name) => `Failed twice: ${name}`),
+    ...flaky.map((name) => `Flaky: ${told(name)}`),
+    ...failed.map((name) => `Failed twice: ${told(name)}`),
     `${passed.length + flaky.length} passed, ${failed.length} failed${skipped.length > 0 ? `, ${skipped.length} skipped` : ''}`,
   ];
 }

@@ -43,6 +43,9 @@ const browsers = new Map();
 /** The milliseconds that the tests of each topic have taken. */
 const spent = new Map();
 
+/** Why each test last failed, by its name. */
+const problems = new Map();
+
 async function main() {
   const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
   const tags = [...(values.tag ?? []), ...(values.brief ? ['brief'] : [])];
@@ -57,7 +60,7 @@ async function main() {
   console.log(`\nBy topic, with ${WORKERS} tests at once: ${topics.join(', ')}`);
   console.log(`\n${seconds(performance.now() - started)} in all`);
   if (values.brief) console.log(`--brief left out all but ${tests.length} tests.`);
-  console.log(summary(ended).join('\n'));
+  console.log(summary(ended, problems).join('\n'));
   process.exitCode = ended.failed.length > 0 || ended.passed.length + ended.flaky.length === 0 ? 1 : 0;
 }
 
@@ -88,6 +91,7 @@ async function attempt({ name, run, tags }, address) {
   const took = seconds(performance.now() - started);
   console.log(`${problem ? 'FAILED' : 'ok    '} ${took.padStart(7)}  ${name}`);
   if (problem) {
+    problems.set(name, problem);
     console.log(problem.replaceAll(/^/gm, '    '));
     await mkdir(PICTURES, { recursive: true });
     await visits.picture(PICTURES, name);

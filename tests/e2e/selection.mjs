@@ -52,6 +52,7 @@ export default {
     });
     assert.deepEqual(begun.slice(4), [['flaky', 1], ['broken', 1]]);
     assert.deepEqual(summary(ended), ['Flaky: flaky', 'Failed twice: broken', '2 passed, 1 failed, 1 skipped']);
+    assert.equal(summary(ended, new Map([['broken', 'Timeout\n    at a.mjs:3']]))[1], 'Failed twice: broken (Timeout at a.mjs:3)');
   },
 
   'a file that nothing runs, and a topic without tests, are errors'() {
