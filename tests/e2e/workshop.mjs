@@ -92,6 +92,15 @@ def on_request(req):
 `;
 
 export default {
+  async 'the script for a workshop that is still being built waits until the build has ended'(visits) {
+    const { page } = await visits.visit({ path: '#/teach' });
+    const states = ['pending', 'pending', 'done'];
+    await page.route('**/workshop-state.txt', (route) => route.fulfill({ body: states.shift() }));
+    const script = await readFile(join(import.meta.dirname, '../../xtask/pending-workshop.js'), 'utf8');
+    await page.evaluate(`${script} pendingWorkshop`);
+    assert.deepEqual([states, await page.evaluate(() => 'pendingWorkshop' in globalThis)], [[], false]);
+  },
+
   async 'a message, a change and a print lead to their lines, also after an edit'(visits) {
     const { page } = await open(visits, 'task=unique-ids', { calm: true });
     await type(page, TALKER);
