@@ -174,7 +174,7 @@ pub fn HandIns(props: &Props) -> Html {
         html! {
             <tr {class} data-solved={grade.solved.to_string()}>
                 <th scope="row">{ name }</th>
-                <td>{ to_run(one, html! { <span title={task.clone()}>{ task_title(&task, &shown.briefs, lang) }</span> }, lang) }</td>
+                <td class="marks__task">{ to_run(one, html! { <span title={task.clone()}>{ task_title(&task, &shown.briefs, lang) }</span> }, lang) }</td>
                 <td class="grade__light">{ icon(sign) }{ word }</td>
                 <td class="marks__notes">{ why }</td>
                 <td>{ steps }</td>
