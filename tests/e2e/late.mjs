@@ -89,6 +89,17 @@ export default {
   'every control of a first visit, laptop': tagged(['slow'], everyControl(LAPTOP)),
   'every control of a first visit, phone': tagged(['slow'], everyControl(PHONE)),
 
+  async 'a page that arrives just after it was left does not bring the user back'(visits) {
+    for (const [path, arrived] of [['#/story', '[data-role=new-story]'], ['#/design?level=1', '.designer']]) {
+      const { page } = await visits.visit({ path, before: holdChunks });
+      // A browser changes the address first, and fires `hashchange` in a later task.
+      await page.evaluate(() => history.pushState(null, '', '#/teach'));
+      await release(page);
+      await page.locator(arrived).waitFor({ state: 'attached' });
+      assert.equal(await page.evaluate(() => location.hash), '#/teach', path);
+    }
+  },
+
   async 'the code for a hall has the link'(visits) {
     const { page } = await visits.visit(FIRST);
     await page.evaluate(() => (document.documentElement.dataset.room = 'http://192.0.2.7:8000'));

@@ -13,7 +13,7 @@ use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::browser::{classroom_url, site_url};
 use crate::ui::model::my_story::library::full;
 use crate::ui::model::my_story::{MOMENTS_MAX, Moment, Story, TITLE_CHARS_MAX};
-use crate::ui::model::route::{MY_STORY, asked};
+use crate::ui::model::route::{MY_STORY, asked, asks_my_story};
 use crate::ui::model::sharer_note::plain_line;
 use crate::ui::site::moment_form::MomentForm;
 use crate::ui::site::my_story::library;
@@ -25,9 +25,12 @@ use yew::prelude::*;
 
 /// What came of *Edit a copy*, if the teacher arrives from there.
 fn arrival(lang: Lang) -> Outcome {
-    let copy = asked(&site_url::asked(), "copy").map(str::to_owned);
-    site_url::replace(MY_STORY);
-    match copy.as_deref() {
+    let hash = site_url::asked();
+    // The teacher may have left while the editor loaded, and `hashchange` fires only after the address has changed.
+    if asks_my_story(&hash) {
+        site_url::replace(MY_STORY);
+    }
+    match asked(&hash, "copy") {
         Some("added") => Outcome { news: StoryStrings::of(lang).copy_added.to_owned(), ..Outcome::default() },
         Some("full") => Outcome { error: Some(full(lang)), ..Outcome::default() },
         _ => Outcome::default(),
