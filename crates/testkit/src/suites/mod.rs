@@ -71,12 +71,15 @@ pub use crate::compat::labels;
 #[macro_export]
 macro_rules! lesson_tests {
     ($lesson:ident::ENTRY $(, lacks { $($lack:ident: $why:literal),* $(,)? })?) => {
+        #[cfg(not(target_arch = "wasm32"))]
         static TESTED: $crate::Tested = $crate::Tested::new(&$lesson::ENTRY, env!("CARGO_MANIFEST_DIR"))
             $(.lacking(&[$(($crate::Lack::$lack, $why)),*]))?;
+        #[cfg(not(target_arch = "wasm32"))]
         #[test]
         fn every_variant_is_found_within_its_runs_and_made_small_also_by_the_page() {
             $crate::suites::broken::every_variant_is_found(&TESTED, $lesson::HUNTER);
         }
+        #[cfg(not(target_arch = "wasm32"))]
         $crate::lesson_tests! { @
             alive:
                 every_lesson_opens_alive;
