@@ -80,6 +80,7 @@ export default {
   async 'runs stand side by side: what is broken in one is broken in all, and what differs is counted'(visits) {
     const { page } = await visits.visit({ path: '#/compare' });
     await page.locator('a[href="#/compare/pre-vote"]').click();
+    await page.locator('a[href="#/compare/pre-vote"][aria-current=page]').waitFor();
     const stages = page.locator('.compare figure');
     await stages.nth(1).waitFor();
     const answers = () => page.locator('.beside__wide tbody tr').evaluateAll((rows) => rows.map((row) => Number(row.cells[3].textContent)));
@@ -333,8 +334,7 @@ export default {
     await course.page.goto(`${visits.address}#/`);
     await course.page.locator('.bar__pages').getByRole('link', { name: 'My work' }).click();
     await course.page.locator('[data-page=tasks]').getByRole('link', { name: 'The course' }).click();
-    await shown(course.page, 'course');
-    assert.equal(await course.page.locator('h1').textContent(), 'Week 3');
+    await course.page.locator('[data-page=course] h1:text-is("Week 3")').waitFor();
   },
 
   async 'a course opens lessons of other apps, and leads back'(visits) {

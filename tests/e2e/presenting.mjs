@@ -3,12 +3,21 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 
-const HALL = { width: 1280, height: 720, clock: true, calm: true, before: 'Element.prototype.requestFullscreen = async () => {};' };
+const HALL = { width: 1280, height: 720, clock: true, calm: true, before: prepareHall };
 const SLIDE = '[data-role=slide]';
+
+function prepareHall() {
+  Element.prototype.requestFullscreen = async () => {};
+  // A press can lead to another story's address. `popstate` fires at once, but the page follows only at `hashchange`.
+  addEventListener('popstate', () => {
+    globalThis.navigated = new Promise((done) => addEventListener('hashchange', () => done(), { once: true }));
+  });
+}
 
 async function click(lesson, key) {
   await lesson.page.keyboard.press(key);
   await lesson.rendered();
+  await lesson.page.evaluate(() => globalThis.navigated);
   await lesson.finishAnimation();
 }
 
@@ -113,7 +122,7 @@ export default {
     assert.deepEqual(await findings(page), []);
     await page.evaluate(() => globalThis.holdFrames());
     const shown = async () => [await page.innerText('main'), await page.getAttribute('[data-role=run]', 'data-playing')];
-    for (let press = 0; !(await page.getByText('acceptors are left').isVisible()); press++) {
+    for (let press = 0; !(await page.getByLabel('What followed').getByText('acceptors are left').isVisible()); press++) {
       assert.ok(press < 50, 'the last press of the playground is not reached');
       const before = await shown();
       await page.keyboard.press('ArrowRight');

@@ -158,6 +158,7 @@ export default {
     assert.equal((await searched(page)).found, 'true');
     const run = await page.locator('[data-role=search-run]').getAttribute('href');
     await page.locator('[data-role=search-run]').click();
+    await page.locator('[data-role=search-run]').waitFor({ state: 'detached' });
     await page.locator('#tab-checks').click();
     await page.locator('.check-row--bad').first().waitFor();
     const friend = await visits.visit({ ...INSPECTING, path: run });
