@@ -40,12 +40,12 @@ async function presented(visits, query) {
 }
 
 export default {
-  async 'a question keeps its table and only the links in use, and its answer has the reason'(visits) {
+  async 'a question keeps its table and no idle links, and its answer has the reason'(visits) {
     const lesson = await presented(visits, 'raft?story=repair');
     const { page } = lesson;
     await clickUntil(lesson, 'PageDown', '.hall__question');
     assert.ok(await lesson.inView('[data-role=logs] tbody'));
-    const idle = page.locator('.link:not(.link--used) .link__wire');
+    const idle = page.locator('.link .link__wire');
     assert.deepEqual([...new Set(await idle.evaluateAll((all) => all.map((it) => getComputedStyle(it).opacity)))], ['0']);
     await click(lesson, 'PageDown');
     assert.match(await page.innerText('.hall__question [role=status]'), /What happens: no\s+Voters first compare/);

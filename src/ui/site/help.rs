@@ -32,8 +32,8 @@ static TRAY_KEY: Text = Text::new("open or close “Break or send”", "打开�
 static UP_DOWN: Text = Text::new("the next node, link or message on the stage", "舞台上相邻的节点、链路或消息");
 static PIN: Text = Text::new("What the card's sentence with this number is about.", "卡片上同一编号的句子所说的对象。");
 static TRAIL: Text = Text::new(
-    "The way that a message of this card took. A cross ends it where the message was lost.",
-    "这张卡片中的消息走过的路。消息丢失的地方以叉号结束。",
+    "A message's way from its sender to its receiver: bold where it has been, and thin where it is going. A cross ends it where the message was lost.",
+    "消息从发送方到接收方的路线：走过的部分是粗线，前方是细线。消息丢失的地方以叉号结束。",
 );
 static CHIP: Text = Text::new(
     "A value. It looks the same in the text, on a message and in a node.",
@@ -167,13 +167,14 @@ fn of_messages(lang: Lang) -> [(Html, &'static str); 5] {
     let lost = html! {
         <g class="message message--lost tint-5">
             { capsule }
-            <path class="message__cross" d="M18-22 30-10M18-10 30-22" />
+            <path class="message__cross" d="M24-6 36 6M24 6 36-6" />
         </g>
     };
     let trail = html! {
-        <g class="tint-5">
-            <path class="trail__line" d="M-34 0H22" />
-            <path class="trail__head" d="M20-7 34 0 20 7Z" />
+        <g class="flight tint-5">
+            <path class="flight__line" d="M-34 0H22" />
+            <path class="flight__travelled" d="M-34 0H-4" />
+            <path class="flight__head" d="M20-7 34 0 20 7Z" />
         </g>
     };
     let cut = html! {

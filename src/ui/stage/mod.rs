@@ -239,7 +239,10 @@ impl Component for Stage {
                 }
                 <g class="links" role="group" aria-label={words::LINKS.get(lang)}>{ parts::links(board, props) }</g>
                 { parts::layer("trails", &board.trails) }
+                { parts::layer("flights", &board.flights.shared) }
+                { parts::layer("flights", &board.flights.own) }
                 <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide.0, props) }</g>
+                { parts::layer("flights", &board.flights.over_plates) }
                 // In free play the messages are what is read, so they pass over a side's verdict.
                 if props.marks.is_some() { { parts::layer("notes", &board.notes) } }
                 <g class="messages" role="group" aria-label={words::MESSAGES.get(lang)}>{ message::all(board, props) }</g>

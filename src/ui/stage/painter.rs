@@ -1,4 +1,4 @@
-//! Per-frame updates: message positions and the time left on timers.
+//! Per-frame updates: message positions, their arrows, and the time left on timers.
 //!
 //! Yew renders the structure when a step changed it; between steps this sets one transform or
 //! attribute for each thing that moves, and nothing else. A transform is set by its numbers: to
@@ -25,6 +25,8 @@ struct Parts {
     layer: Option<Element>,
     /// One for each message of the board, in order.
     messages: Vec<Moving>,
+    /// The bold part of the arrow of each message that has its own.
+    arrows: Vec<Element>,
     /// One for each of the board's arcs, and of its countdowns.
     arcs: Vec<Element>,
     countdowns: Vec<Element>,
@@ -36,6 +38,10 @@ struct Moving {
     transform: Option<SvgTransform>,
     /// How far it had come when it last rested, and how far along it was drawn there. It goes on from that place.
     rested: (f64, f64),
+    /// Whether it is hidden, because it passes under words.
+    is_under: bool,
+    /// Where it was painted last.
+    at: Point,
 }
 
 impl PartialEq for Painter {
@@ -61,21 +67,24 @@ impl Painter {
             let is_it = |moving: &Moving| moving.id == message.id;
             let after = known[next..].iter().position(is_it).map(|place| next + place);
             let place = after.or_else(|| known[..next].iter().position(is_it));
-            let (old, rested) = place.map_or((None, (0.0, 0.0)), |place| {
+            let (old, rested, is_under) = place.map_or((None, (0.0, 0.0), false), |place| {
                 next = place + 1;
-                (known[place].transform.take(), known[place].rested)
+                (known[place].transform.take(), known[place].rested, known[place].is_under)
             });
             let new = || elements.as_ref()?.item(index).as_ref().and_then(transform);
             Moving {
                 id: message.id,
                 transform: old.or_else(new),
                 rested: courier.rest.map_or(rested, |(part, _)| (Courier::progress(message, now), part)),
+                is_under,
+                at: Point::default(),
             }
         };
         parts.messages = (0..).zip(&board.scene.messages).zip(&board.couriers).map(of).collect();
         parts.layer = layer;
         parts.board = board.clone();
         (parts.arcs, parts.countdowns) = (all(svg, ".arc"), all(svg, ".timer__left"));
+        parts.arrows = all(svg, ".flight__travelled");
         parts.place(None);
     }
 
@@ -103,8 +112,7 @@ impl Painter {
         let all = parts.board.scene.messages.iter().zip(&parts.board.couriers).zip(&parts.messages);
         let all = all.filter(|((message, courier), _)| message.lost.is_none() && (with_dots || !courier.look.is_dot()));
         let distances = all.map(|((message, courier), moving)| {
-            let (here, size) =
-                (courier.rest.map_or_else(|| moving.position(message, parts.now), |(_, at)| at), courier.look.size());
+            let (here, size) = (moving.at, courier.look.size());
             let outside = Point {
                 x: ((at.x - here.x).abs() - size.x / 2.0).max(0.0),
                 y: ((at.y - here.y).abs() - size.y / 2.0).max(0.0),
@@ -127,14 +135,33 @@ impl Painter {
 
 impl Parts {
     /// Updates whatever has changed since the time `before`, or everything if there is no such time.
-    fn place(&self, before: Option<Micros>) {
-        let board = &self.board;
-        for ((message, courier), moving) in board.scene.messages.iter().zip(&board.couriers).zip(&self.messages) {
-            let place = |now| tenths(courier.rest.map_or_else(|| moving.position(message, now), |(_, at)| at));
-            let at = place(self.now);
-            if let Some(transform) = moving.transform.as_ref().filter(|_| before.map(place) != Some(at)) {
+    fn place(&mut self, before: Option<Micros>) {
+        let (board, mut arrows) = (&self.board, self.arrows.iter());
+        let all = board.scene.messages.iter().zip(&board.couriers).zip(&self.messages);
+        let (parts, mut places): (Vec<f64>, Vec<Point>) =
+            all.map(|((message, courier), moving)| moving.position(message, courier, self.now)).unzip();
+        board.separate(&mut places);
+        for (index, (courier, moving)) in board.couriers.iter().zip(&mut self.messages).enumerate() {
+            let arrow = if courier.has_arrow { arrows.next() } else { None };
+            let (x, y) = tenths(places[index]);
+            if before.is_some() && tenths(moving.at) == (x, y) {
+                continue;
+            }
+            moving.at = places[index];
+            if let Some(transform) = &moving.transform {
                 // This fails only for a read-only transform.
-                let _ = transform.set_translate((at.0 / 10.0) as f32, (at.1 / 10.0) as f32);
+                let _ = transform.set_translate((x / 10.0) as f32, (y / 10.0) as f32);
+            }
+            if let Some(arrow) = arrow {
+                set(arrow, "d", &courier.travelled(parts[index], moving.at));
+            }
+        }
+        for (index, moving) in self.messages.iter_mut().enumerate() {
+            if moving.is_under != board.is_under_words(index, &places) {
+                moving.is_under = !moving.is_under;
+                if let Some(element) = self.layer.as_ref().and_then(|layer| layer.children().item(index as u32)) {
+                    set(&element, "data-under-words", if moving.is_under { "true" } else { "false" });
+                }
             }
         }
         for (arc, element) in board.arcs.iter().zip(&self.arcs) {
@@ -151,13 +178,13 @@ impl Parts {
 }
 
 impl Moving {
-    fn position(&self, message: &SceneMessage, now: Micros) -> Point {
+    /// How far along its way a message is drawn, and where.
+    fn position(&self, message: &SceneMessage, courier: &Courier, now: Micros) -> (f64, Point) {
         let (progress, (had, drawn)) = (Courier::progress(message, now), self.rested);
         let end = f64::from(message.leg.until_ppm) / 1e6;
-        match progress >= had && had < end {
-            true => message.way.at(drawn + (progress - had) / (end - had) * (end - drawn)),
-            false => message.way.at(progress),
-        }
+        let has_rested = progress >= had && had < end;
+        let part = if has_rested { drawn + (progress - had) / (end - had) * (end - drawn) } else { progress };
+        courier.rest.unwrap_or_else(|| (part, message.way.at(part)))
     }
 }
 

@@ -29,6 +29,8 @@ pub struct Look {
     pub(super) glyph: Glyph,
     /// Where it is bound, as a step of length one.
     pub(super) heading: Point,
+    /// Whether its words have a tip that points that way.
+    pub(super) has_tip: bool,
     pub(super) letters: f64,
     pub(super) is_answer: bool,
     /// How much it was delayed.
@@ -41,6 +43,11 @@ pub struct Look {
 pub fn heading(way: Way) -> Point {
     let length = way.from.distance(way.to).max(0.01);
     at((way.to.x - way.from.x) / length, (way.to.y - way.from.y) / length)
+}
+
+/// How far something of this size reaches from its middle in a direction.
+pub fn reach_px(toward: Point, size: Point) -> f64 {
+    f64::min(size.x / toward.x.abs().max(0.01), size.y / toward.y.abs().max(0.01)) / 2.0
 }
 
 impl Look {
@@ -69,6 +76,10 @@ impl Look {
         self.face == Face::Dot
     }
 
+    pub(super) fn is_speck(&self) -> bool {
+        self.face == Face::Speck
+    }
+
     /// Its content, round the origin.
     pub fn markup(&self) -> String {
         let (mut svg, middle) = (Svg::default(), Point::default());
@@ -81,11 +92,16 @@ impl Look {
         if let Some(delay) = &self.delay {
             svg.centred("message__why", at(0.0, -self.body().y / 2.0 - 10.0), Font::bold(self.letters), delay);
         }
-        if self.lost.is_some() {
-            let body = self.body();
-            svg.path("message__cross", &cross(at(body.x / 2.0, -body.y / 2.0), 6.0));
+        if let Some(place) = self.cross_at() {
+            svg.path("message__cross", &cross(place, 6.0));
         }
         svg.text
+    }
+
+    /// Where the cross of a lost message is, from its middle: on its front edge, or in the place of a dot.
+    pub(super) fn cross_at(&self) -> Option<Point> {
+        let ahead = if self.is_dot() { 0.0 } else { reach_px(self.heading, self.body()) + 2.0 };
+        self.lost.map(|_| at(self.heading.x * ahead, self.heading.y * ahead))
     }
 
     fn font(&self) -> Font {
@@ -163,7 +179,9 @@ impl Look {
             true => at((x + TIP - 3.0).copysign(self.heading.x), 0.0),
             false => at(0.0, (y + TIP - 3.0).copysign(self.heading.y)),
         };
-        svg.path("message__tip", &head(middle, at(middle.x + ahead.x, middle.y + ahead.y), TIP));
+        if self.has_tip {
+            svg.path("message__tip", &head(middle, at(middle.x + ahead.x, middle.y + ahead.y), TIP));
+        }
         let (across, down) = match self.glyph.shape {
             Shape::Square => {
                 return svg.rect("message__shape", Area { at: middle, size: body }, 2.0);

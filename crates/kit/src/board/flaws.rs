@@ -23,8 +23,7 @@ impl Board {
     /// The words that lie under a message other than their own, at this time.
     pub fn covered_words(&self, now: Micros) -> Vec<&str> {
         let mut covered = Vec::new();
-        for (message, courier) in self.scene.messages.iter().zip(&self.couriers) {
-            let at = courier.rest.map_or(message.position(now), |(_, at)| at);
+        for (at, courier) in self.places(now).into_iter().zip(&self.couriers) {
             let (area, mut own) = (Area { at, size: courier.look.size() }, Svg::default());
             courier.look.draw(&mut own, at);
             let met = self.room.inks.iter().filter(|ink| ink.0.meets(&grown(area, -1.0)));
@@ -49,9 +48,7 @@ impl Board {
         let group = |class: &str, markup: &str| format!("<g class=\"{class}\">{markup}</g>");
         let links = self.links.iter().map(|(class, markup)| group(class, markup));
         let nodes = self.figures.iter().map(|node| group(&node.class, &node.markup));
-        let messages = self.scene.messages.iter().zip(&self.couriers);
-        let messages = messages.map(|(message, courier)| {
-            let place = pair(courier.rest.map_or(message.position(now), |(_, at)| at));
+        let messages = self.places(now).into_iter().map(pair).zip(&self.couriers).map(|(place, courier)| {
             let drawn = group(&courier.look.class(), &courier.look.markup());
             format!("<g transform=\"translate({place})\">{drawn}</g>")
         });
@@ -61,7 +58,10 @@ impl Board {
             group("lamps", &self.lamps),
             group("links", &links.collect::<String>()),
             group("trails", &self.trails),
+            group("flights", &self.flights.shared),
+            group("flights", &self.flights.own),
             group("nodes", &nodes.collect::<String>()),
+            group("flights", &self.flights.over_plates),
             group("messages", &messages.collect::<String>()),
             group("notes", &self.notes),
         ];

@@ -1,6 +1,7 @@
 //! Where each node stands and how large it is, for one size of the stage.
 
 use super::backdrop::{Drawn, Fit};
+use super::flights::ThinArrows;
 use super::labelling::Decided;
 use super::lamps;
 use super::partition::Partition;
@@ -130,6 +131,7 @@ pub struct Layout {
     pub(super) history: Option<Area>,
     pub(super) ways: RefCell<Vec<(NodeId, NodeId, Way)>>,
     pub(super) labels: RefCell<Vec<Decided>>,
+    pub(super) thin_arrows: RefCell<ThinArrows>,
     drawn: RefCell<Option<Drawn>>,
     partition: Option<Partition>,
     zones: Vec<Zone>,

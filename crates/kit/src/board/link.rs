@@ -39,7 +39,7 @@ pub fn draw(
     let one = |link: &SceneLink| {
         let mut class = "link".to_owned();
         for (is, more) in [
-            (link.used, " link--used"),
+            (staging.transient_links.contains(&(link.a, link.b)), " link--transient"),
             (card.is_first && card.trails.is_empty(), " link--shown"),
             (card.names_link(link.a, link.b), " link--shown link--named"),
             (link.special, " link--special"),
@@ -61,7 +61,7 @@ fn markup(link: &SceneLink, rifts: Option<(f64, f64)>, has_stubs: bool, reach: f
     svg.path("link__hit", &whole);
     match (link.cut_ab, link.cut_ba, rifts) {
         (false, false, _) => svg.path("link__wire", &whole),
-        (true, true, Some(_)) if !has_stubs && !link.used => {}
+        (true, true, Some(_)) if !has_stubs => {}
         (true, true, Some((from_a, from_b))) => {
             let gap = 14.0 / link.way.from.distance(link.way.to).max(1.0);
             for (way, end) in

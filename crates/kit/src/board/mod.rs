@@ -6,6 +6,7 @@
 mod backdrop;
 mod capsule;
 mod flaws;
+mod flights;
 mod ground;
 mod history;
 mod labelling;
@@ -28,6 +29,7 @@ mod traffic;
 mod trails;
 
 pub use capsule::Look;
+pub use flights::Flights;
 pub use history::History;
 pub use lanes::{Arrow, Band, BandKind, Flag, FlagKind, Lanes, Strip};
 pub use layout::Layout;
@@ -94,6 +96,8 @@ pub struct Board {
     pub links: Vec<(String, Rc<str>)>,
     /// The lines of trails.
     pub trails: Rc<str>,
+    /// The arrows of messages.
+    pub flights: Flights,
     /// One for each node of the scene.
     pub figures: Vec<Figure>,
     /// One for each message of the scene.
@@ -187,6 +191,7 @@ impl Board {
             board.trails = (still.trails)(&mut traffic, &staging, &mut notes);
         }
         board.couriers = traffic.couriers(&mut staging, still);
+        board.flights = traffic.flights(&staging, &mut board.couriers);
         if let Some(still) = still {
             (still.pins)(&card, &staging, layout, &mut board.room, &mut notes);
         }

@@ -37,7 +37,10 @@ fn name_kinds(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> Vec<Me
     for had_words in [true, false] {
         for candidate in candidates.iter().filter(|it| it.message.lost.is_none()) {
             let (id, glyph) = (candidate.message.id, &candidate.message.glyph);
-            let is_first = !named.iter().any(|other| other.message.glyph == *glyph);
+            let is_first = !named.iter().any(|other| match candidate.is_periodic {
+                true => other.message.glyph == *glyph,
+                false => other.is_like(candidate),
+            });
             let is_new = !candidate.is_periodic && !named.iter().any(|other| other.repeats(candidate));
             if labelled.contains(&id) == had_words && (had_words || is_first || is_new) {
                 leading.extend(is_first.then_some(id));

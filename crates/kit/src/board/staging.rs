@@ -3,7 +3,7 @@
 use super::history::History;
 use super::partition::Partition;
 use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Site, Subject, Way, Zone};
-use engine::sim::{LossReason, MessageId, NodeId, RecordId};
+use engine::sim::{LossReason, MessageId, Micros, NodeId, RecordId};
 
 /// A scene with all that a lesson says about it.
 #[derive(Clone, Default, PartialEq)]
@@ -16,6 +16,10 @@ pub struct Staging {
     pub capsules: Vec<Option<Capsule>>,
     /// The messages that go on all the time.
     pub periodic: Vec<MessageId>,
+    /// The links that are in the scene only while a message is on them.
+    pub transient_links: Vec<(NodeId, NodeId)>,
+    /// The time of the last step. The messages have not changed since.
+    pub stepped_at: Micros,
     /// The messages that were delayed, and by how much in words.
     pub delayed: Vec<(MessageId, String)>,
     /// The partition, if the servers are parted.

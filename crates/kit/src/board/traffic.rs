@@ -1,6 +1,7 @@
 //! Messages on the stage: how each looks, and the way that it takes.
 
-use super::capsule::{Face, Look, heading};
+use super::capsule::{Face, Look, heading, reach_px};
+use super::flights::HEAD;
 use super::labelling::Candidate;
 use super::layout::Layout;
 use super::room::Room;
@@ -21,6 +22,9 @@ const FLOOD: usize = 120;
 /// How far the engine takes a message that a cut will stop, in parts per million.
 const HALFWAY_PPM: u32 = 500_000;
 
+/// At most this part of a way is left out at each end, to keep a message clear of the nodes.
+const END_MAX: f64 = 0.3;
+
 /// A message as it is drawn.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Courier {
@@ -28,6 +32,12 @@ pub struct Courier {
     pub look: Look,
     /// Where it is drawn while the run stands still, and how far along its way that is.
     pub rest: Option<(f64, Point)>,
+    /// Whether it has an arrow of its own.
+    pub has_arrow: bool,
+    /// From its sender's edge to its receiver's.
+    pub(super) lane: Way,
+    /// Where on that lane its way begins and ends.
+    pub(super) span: (f64, f64),
 }
 
 impl Courier {
@@ -46,6 +56,10 @@ pub struct Traffic<'a> {
 }
 
 impl Traffic<'_> {
+    pub(super) fn is_swarm(&self) -> bool {
+        self.layout.seats.len() >= SWARM
+    }
+
     pub fn look(&self, glyph: &Glyph, capsule: Option<&Capsule>, way: Way, has_words: bool) -> Look {
         // The cards of a lesson without capsules name messages by their letters.
         let named = || {
@@ -55,7 +69,7 @@ impl Traffic<'_> {
         let words = has_words.then(|| capsule.cloned().or_else(named)).flatten();
         let face = match words {
             Some(words) => Face::Words(words),
-            None if self.layout.seats.len() >= SWARM => Face::Speck,
+            None if self.is_swarm() => Face::Speck,
             None if capsule.is_some() => Face::Sign,
             None => Face::Letters,
         };
@@ -63,6 +77,7 @@ impl Traffic<'_> {
             face,
             glyph: glyph.clone(),
             heading: heading(way),
+            has_tip: true,
             letters: self.layout.letters,
             is_answer: capsule.is_some_and(|capsule| capsule.is_answer),
             delay: None,
@@ -76,7 +91,7 @@ impl Traffic<'_> {
     pub(super) fn couriers(&mut self, staging: &mut Staging, still: Option<&Still>) -> Vec<Courier> {
         let (card, capsules) = (self.card, core::mem::take(&mut staging.capsules));
         let trail = |message: &SceneMessage| card.trails.iter().find(|trail| trail.id == message.id);
-        let is_crowd = staging.scene.messages.len() > if self.layout.seats.len() >= SWARM { STRAYS_MAX } else { FLOOD };
+        let is_crowd = staging.scene.messages.len() > if self.is_swarm() { STRAYS_MAX } else { FLOOD };
         let all = core::mem::take(&mut staging.scene.messages).into_iter().zip(capsules);
         let is_absent = |id| self.room.absent.contains(&id);
         let (mut messages, capsules): (Vec<_>, Vec<_>) = all
@@ -84,30 +99,31 @@ impl Traffic<'_> {
             .filter(|(message, _)| is_crowd || !card.dims() || trail(message).is_some())
             .filter(|(message, _)| !is_absent(message.from) && !is_absent(message.to))
             .unzip();
-        let worded: Vec<Look> = messages
-            .iter()
-            .zip(&capsules)
-            .map(|(message, capsule)| self.look(&message.glyph, capsule.as_ref(), message.way, true))
-            .collect();
-        messages.iter_mut().zip(&worded).for_each(|(message, look)| shorten(message, look, staging));
-        let still = still.filter(|_| self.showing.resting);
-        let candidates = self.candidates(&messages, &worded, staging);
-        let mut labelled = self.layout.labelled(&candidates);
-        let leading = still.map_or_else(Vec::new, |still| (still.name)(&candidates, staging, &mut labelled));
         let mut couriers = Vec::new();
-        for ((message, capsule), mut look) in messages.iter().zip(&capsules).zip(worded) {
+        for (message, capsule) in messages.iter_mut().zip(&capsules) {
+            let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, true), message.way);
+            let span = shorten(message, &look, staging);
+            couriers.push(Courier { look, rest: None, has_arrow: false, lane, span });
+        }
+        let still = still.filter(|_| self.showing.resting);
+        let candidates = self.candidates(&messages, &couriers, staging);
+        let offsets = self.layout.labelled(&candidates, self.room, staging.stepped_at);
+        let mut labelled = offsets.iter().map(|(id, _)| *id).collect();
+        let leading = still.map_or_else(Vec::new, |still| (still.name)(&candidates, staging, &mut labelled));
+        let is_flood = messages.len() > FLOOD;
+        for ((message, capsule), Courier { look, .. }) in messages.iter_mut().zip(&capsules).zip(&mut couriers) {
             let is_subject = trail(message).is_some();
-            if !is_subject && !labelled.contains(&message.id) {
+            if is_flood && !is_subject {
+                look.face = Face::Speck;
+            } else if !is_subject && !labelled.contains(&message.id) {
                 look.face = self.bare(message, capsule.as_ref(), staging);
             }
-            if messages.len() > FLOOD && !is_subject {
-                look.face = Face::Speck;
+            if let Some((_, offset)) = offsets.iter().find(|(id, _)| *id == message.id) {
+                message.way = message.way.beside(*offset);
             }
             look.held = message.held;
             look.delay = staging.delayed.iter().find(|(id, _)| *id == message.id).map(|(_, words)| words.clone());
             look.lost = message.lost.map(|reason| loss_words(reason, self.showing.lang));
-
-            couriers.push(Courier { look, rest: None });
         }
         if let Some(still) = still {
             (still.rest_all)(self, (&messages, &capsules), &leading, staging, &mut couriers);
@@ -125,10 +141,15 @@ impl Traffic<'_> {
     }
 
     /// The messages that could have words though no card concerns them.
-    fn candidates<'m>(&self, messages: &'m [SceneMessage], looks: &[Look], staging: &Staging) -> Vec<Candidate<'m>> {
+    fn candidates<'m>(
+        &self,
+        messages: &'m [SceneMessage],
+        couriers: &[Courier],
+        staging: &Staging,
+    ) -> Vec<Candidate<'m>> {
         let mut candidates = Vec::new();
-        for (message, look) in messages.iter().zip(looks) {
-            if let (Face::Words(capsule), true) = (&look.face, self.layout.seats.len() < SWARM && !self.card.dims()) {
+        for (message, Courier { look, .. }) in messages.iter().zip(couriers) {
+            if let (Face::Words(capsule), true) = (&look.face, !self.is_swarm() && !self.card.dims()) {
                 candidates.push(Candidate {
                     message,
                     capsule: capsule.clone(),
@@ -146,36 +167,29 @@ impl Traffic<'_> {
     }
 }
 
-/// Keeps a message off the plates at its ends, and before a cut.
-fn shorten(message: &mut SceneMessage, look: &Look, staging: &Staging) {
-    let size = if staging.periodic.contains(&message.id) { Point::default() } else { look.size() };
-    message.way = clear_of_its_ends(message.way, size);
-    stop_at_cut(message, staging, size);
+/// Keeps a message off its sender, off its arrowhead, and before a cut, as far as its way is long enough. Returns the
+/// part of the way that is left.
+fn shorten(message: &mut SceneMessage, look: &Look, staging: &Staging) -> (f64, f64) {
+    let (lane, length) = (message.way, message.way.from.distance(message.way.to).max(1.0));
+    let is_periodic = staging.periodic.contains(&message.id);
+    let (reach, head) = if is_periodic { (0.0, 0.0) } else { (reach_px(look.heading, look.size()), HEAD) };
+    let start = f64::min(reach / length, END_MAX);
+    let mut end = 1.0 - f64::min((reach + head) / length, END_MAX);
+    if meets_cut(message, staging) {
+        // The engine ends it halfway. This puts that place just before the cut.
+        let stop = staging.rift_on((message.from, message.to), lane).unwrap_or(0.5) - reach / length - 0.02;
+        end = start + 2.0 * f64::max(stop - start, 0.0);
+        message.leg.until_ppm = message.leg.until_ppm.min(HALFWAY_PPM);
+    }
+    message.way = lane.piece(start, end);
+    (start, end)
 }
 
-/// The engine ends a message halfway along a link that is cut. This puts that place just before the cut.
-fn stop_at_cut(message: &mut SceneMessage, staging: &Staging, size: Point) {
+fn meets_cut(message: &SceneMessage, staging: &Staging) -> bool {
     let (from, to) = (message.from, message.to);
     let is_doomed = message.lost.map_or(message.leg.until_ppm == HALFWAY_PPM, |reason| reason == LossReason::Cut);
     let is_cut = |link: &SceneLink| {
         (link.a, link.b) == (from, to) && link.cut_ab || (link.b, link.a) == (from, to) && link.cut_ba
     };
-    if is_doomed && staging.scene.links.iter().any(is_cut) {
-        let end = staging.rift_on((from, to), message.way).unwrap_or(0.5) - reach(message.way, size) - 0.02;
-        message.way = message.way.piece(0.0, 2.0 * end.max(0.0));
-        message.leg.until_ppm = message.leg.until_ppm.min(HALFWAY_PPM);
-    }
-}
-
-/// How far something of this size reaches from its middle along a way, as a part of the way.
-fn reach(way: Way, size: Point) -> f64 {
-    let toward = heading(way);
-    let reach = f64::min(size.x / toward.x.abs().max(0.01), size.y / toward.y.abs().max(0.01)) / 2.0;
-    reach / way.from.distance(way.to).max(1.0)
-}
-
-/// The part of a way on which something of this size covers neither end, as far as the way is long enough.
-fn clear_of_its_ends(way: Way, size: Point) -> Way {
-    let part = reach(way, size).min(0.3);
-    way.piece(part, 1.0 - part)
+    is_doomed && staging.scene.links.iter().any(is_cut)
 }

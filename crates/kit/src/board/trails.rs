@@ -42,7 +42,8 @@ impl Traffic<'_> {
     pub fn trails(&mut self, staging: &Staging, notes: &mut Svg) -> Rc<str> {
         let mut lines = Svg::default();
         let ended = || self.card.trails.iter().filter(|trail| trail.ending != Ending::Flying);
-        for trail in &self.card.trails {
+        // On the way to a card, a message in flight rides its own arrow.
+        for trail in self.card.trails.iter().filter(|trail| trail.ending != Ending::Flying || self.card.dims()) {
             self.line(trail, self.way_of(trail, staging), &mut lines, notes);
         }
         for leads in [true, false] {

@@ -22,6 +22,8 @@ pub mod drive;
 #[cfg(not(target_arch = "wasm32"))]
 mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
+mod flights;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]

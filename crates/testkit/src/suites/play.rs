@@ -3,6 +3,7 @@
 //! With `NETSPLIT_TOLD=FOLDER` what the page says of each pair is also written there, to be read.
 
 use super::evidence::Runs;
+use super::flights::assert_flights_can_be_read;
 use super::story::tracks;
 use crate::Tested;
 use crate::seeds::seeds;
@@ -40,7 +41,8 @@ struct Figures {
     too_brief: (u32, u32),
     too_fast: (u32, u32),
     overlapping: (u32, u32),
-    reworded: (u32, u32),
+    /// Messages that lost their words on the way.
+    silenced: (u32, u32),
     longest_still_s: f64,
 }
 
@@ -54,7 +56,8 @@ impl Watched {
         let staging = self.run.staging(self.clock.linger(now).unwrap_or_default(), None, Lang::En);
         self.layout.update(&staging, self.size);
         let showing = Showing { now, resting: false, lang: Lang::En, name_of: &|_| None };
-        self.board = Board::new(staging, &self.layout, showing);
+        self.board = Board::new(staging.clone(), &self.layout, showing);
+        assert_flights_can_be_read(&staging, &self.board, now);
     }
 
     /// The messages on the stage now were not seen from their start, or have been struck, or moved with a plate.
@@ -86,10 +89,10 @@ impl Watched {
         let flying = || all.clone().filter(|(message, _)| message.lost.is_none());
         self.still_s = if flying().next().is_some() || status.next_at.is_none() { 0.0 } else { self.still_s + FRAME_S };
         figures.longest_still_s = figures.longest_still_s.max(self.still_s);
-        let labels = flying().filter(|(_, courier)| courier.look.has_words());
-        let labels: Vec<Area> = labels
-            .map(|(message, courier)| Area { at: message.position(status.now), size: courier.look.size() })
-            .collect();
+        let places = self.board.places(status.now);
+        let labels =
+            all.clone().zip(&places).filter(|((it, courier), _)| it.lost.is_none() && courier.look.has_words());
+        let labels: Vec<Area> = labels.map(|((_, courier), at)| Area { at: *at, size: courier.look.size() }).collect();
         for (k, label) in labels.iter().enumerate() {
             count(
                 &mut figures.overlapping,
@@ -97,12 +100,12 @@ impl Watched {
             );
         }
         let before = core::mem::take(&mut self.seen);
-        for (message, courier) in all.clone() {
-            let (at, has_words) = (message.position(status.now), courier.look.has_words());
+        for ((message, courier), at) in all.clone().zip(places) {
+            let has_words = courier.look.has_words();
             let last = before.iter().find(|last| last.0 == message.id);
             if let Some((_, _, was_at, had_words)) = last {
-                count(&mut figures.reworded, has_words != *had_words);
-                if has_words && message.lost.is_none() {
+                count(&mut figures.silenced, *had_words && !has_words);
+                if *had_words && message.lost.is_none() {
                     count(&mut figures.too_fast, at.distance(*was_at) / FRAME_S > 350.0);
                 }
             }
@@ -286,5 +289,5 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
     for (all, flawed) in [figures.too_brief, figures.too_fast, figures.overlapping] {
         assert!(flawed * 20 <= all, "{id}: {figures:?}");
     }
-    assert!(figures.reworded.1 == 0 && figures.longest_still_s <= 2.0, "{id}: {figures:?}");
+    assert!(figures.silenced.1 == 0 && figures.longest_still_s <= 2.0, "{id}: {figures:?}");
 }

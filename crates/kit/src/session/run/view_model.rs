@@ -59,18 +59,22 @@ impl AnyRun {
         };
 
         let flights = world.flights();
-        let sent = |id: MessageId| match flights.binary_search_by_key(&id, |flight| flight.id) {
-            Ok(place) => Some(flights[place].sent),
-            Err(_) => self.sending_of_lost(id),
-        };
         let is_few = scene.messages.len() <= CAPSULES_MAX;
         let trail = |id| card.iter().flat_map(|card| &card.trails).find(|trail| trail.id == id);
         let (mut capsules, mut periodic) = (Vec::new(), Vec::new());
         for id in scene.messages.iter().map(|message| message.id) {
-            let sent = (is_few || trail(id).is_some()).then(|| sent(id)).flatten();
-            capsules.push(trail(id).map_or_else(|| self.trace().capsule(sent?, lang), |trail| trail.capsule.clone()));
+            let sent = match flights.binary_search_by_key(&id, |flight| flight.id) {
+                Ok(place) => Some(flights[place].sent),
+                Err(_) if is_few || trail(id).is_some() => self.sending_of_lost(id),
+                Err(_) => None,
+            };
+            let own = || self.trace().capsule(sent.filter(|_| is_few)?, lang);
+            capsules.push(trail(id).map_or_else(own, |trail| trail.capsule.clone()));
             periodic.extend(sent.filter(|sent| self.is_periodic(*sent, id)).map(|_| id));
         }
+        let is_transient = |link: &&SceneLink| {
+            link.used && !(link.special || link.cut_ab || link.cut_ba || world.is_linked(link.a, link.b))
+        };
         let (zones, here) = ((self.facts.zones)(&self.params, lang), self.state.at.records);
         let history = zones.iter().find(|zone| zone.form == Form::History);
         let history = history.and_then(|_| world.history(self.trace(), (here.saturating_sub(RECORDS_MAX), here), lang));
@@ -78,6 +82,8 @@ impl AnyRun {
             plates: scene.nodes.iter().map(plate).collect(),
             capsules,
             periodic,
+            transient_links: scene.links.iter().filter(is_transient).map(|link| (link.a, link.b)).collect(),
+            stepped_at: self.state.at.now,
             delayed: Vec::new(),
             lamps: world.lamps(lang),
             sites: world.sites(lang),
