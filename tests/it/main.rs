@@ -43,6 +43,7 @@ mod replay;
 mod session;
 mod story;
 mod story_declarations;
+mod strip;
 mod task_conditions;
 mod tokens;
 mod verdicts;

@@ -142,7 +142,7 @@ pub fn note(note: &Said<Note>, world: Option<&World<Store>>, lang: Lang) -> Note
         Server(Emptied(id)) => Major ("hears that S{id} has an empty disk, and counts it as dead", "得知 S{id} 的磁盘是空的，认定它已失效");
         Server(Copied(view)) => Minor ("receives a copy of the log for view {view}", "收到视图 {view} 的日志副本"), moment "copied" "已复制", ends state;
         Server(Serves(view)) => Major ("begins to serve as the {} of view {view}", "开始担任视图 {view} 的{}", first_role(world, lang)),
-            mark Role, moment "in charge" "开始服务", begins ("{} of view {view}", "视图 {view} 的{}", first_role(world, lang)) {colour(*view)};
+            mark Role, moment "in charge" "开始服务", begins ("acts as {}", "担任{}", first_role(world, lang)) {colour(*view)};
         Server(SteppedDown(view)) => Major ("learns of view {view}, and steps down as {}", "得知视图 {view}，不再担任{}", first_role(world, lang)),
             mark Role, ends state;
         Server(Fenced(view)) => Major ("is refused by a server that already knows view {view}", "被一台已知道视图 {view} 的服务器拒绝"),

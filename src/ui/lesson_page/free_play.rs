@@ -31,8 +31,6 @@ use yew::prelude::*;
 const NARRATION_SLICE_MS: f64 = 8.0;
 /// A message that was awaited is struck when it is so far on its way that it can be seen, in parts per million.
 const AWAITED_PPM: u32 = 200_000;
-/// Of so many nodes, each has a lane if there is room.
-const LANES_MAX: usize = 8;
 
 /// The state of free play.
 #[derive(Default)]
@@ -401,9 +399,15 @@ impl LessonPage {
             let nodes = &self.data.staging.scene.nodes;
             let down = nodes.iter().filter(|node| node.vital == Vital::Down).map(|node| node.id);
             let told = report.consequences.iter().filter_map(|told| told.node);
-            let steady = nodes.iter().filter(|_| nodes.len() <= LANES_MAX).map(|node| node.id);
             let crowned = nodes.iter().filter(|node| node.glance.crowned).map(|node| node.id);
-            let actors = report.touched.iter().copied().chain(told).chain(crowned).chain(down).chain(steady);
+            let actors = report
+                .touched
+                .iter()
+                .copied()
+                .chain(told)
+                .chain(crowned)
+                .chain(down)
+                .chain(nodes.iter().map(|node| node.id));
             super::view_data::keep(&mut self.data.actors, actors.collect());
         }
     }

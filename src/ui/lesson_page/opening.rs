@@ -314,18 +314,20 @@ pub fn chart(run: RunCell, lang: Lang) -> Option<Callback<Stretch, Option<Chart>
 
 /// The query for the history strip.
 pub fn lanes(run: RunCell, lang: Lang) -> LanesQuery {
-    Callback::from(move |(stretch, actors, count): (_, Rc<Vec<_>>, usize)| {
+    Callback::from(move |(stretch, actors, room): (_, Rc<Vec<_>>, usize)| {
         let run = run.borrow();
         let nodes = run.nodes();
-        // With no client to leave out, a missing lane would make a majority look like none.
-        let shows_all = count >= LANES_ROOMY
-            && (count + 1..=count + 2).contains(&nodes.len())
-            && nodes.iter().all(|(.., is_server)| *is_server);
+        let all: Vec<_> = nodes.iter().map(|(id, ..)| *id).collect();
+        let first = actors.strip_suffix(&all[..]);
+        let is_steady = first.is_some() || actors.is_empty();
+        let has_clients = nodes.iter().any(|(.., is_server)| !is_server);
+        let most = if room >= LANES_ROOMY && (is_steady || !has_clients) { room + 2 } else { room };
+        let shows_all = nodes.len() <= most && (is_steady || nodes.len() > room);
         if shows_all {
-            let all: Vec<_> = nodes.iter().map(|(id, ..)| *id).collect();
-            return run.lanes(stretch, &all, all.len(), lang);
+            run.lanes(stretch, &[], most, lang)
+        } else {
+            run.lanes(stretch, first.unwrap_or(&actors), room, lang)
         }
-        run.lanes(stretch, &actors, count, lang)
     })
 }
 

@@ -1,6 +1,7 @@
-//! The history strip: a lane for each actor with its states as bands, the messages that changed something, and above
-//! them the reader's acts.
+//! The history strip: a lane for each actor with its states as bands, the messages between them, and above them
+//! the reader's acts.
 
+use super::staging::Ending;
 use super::svg::{Font, Svg, area, at, cross, grown, head, holds, segment, tinted, within};
 use crate::scene::{Area, Point, Stretch, Tint};
 use engine::i18n::Lang;
@@ -18,12 +19,20 @@ pub struct Arrow {
     pub times: (Micros, Micros),
     /// How far it got, in parts per million.
     pub end_ppm: u32,
-    /// Whether it was lost.
-    pub lost: bool,
-    /// Whether it is of those that go on all the time. Only its loss is drawn.
+    /// What became of it.
+    pub ending: Ending,
+    /// Whether it is of those that go on all the time, and nothing rests on it. Only its loss is drawn.
     pub is_periodic: bool,
+    /// Whether it is an answer on which its receiver acted.
+    pub is_deciding: bool,
     /// Its colour.
     pub tint: Tint,
+}
+
+impl Arrow {
+    fn is_lost(&self) -> bool {
+        matches!(self.ending, Ending::Lost(..))
+    }
 }
 
 /// What a band stands for.
@@ -202,15 +211,15 @@ impl Lanes {
         }
     }
 
-    /// The arrows that are in the strip, with their ends.
+    /// The arrows that are in the strip, with their ends. Of more than one for every two pixels, the latest are drawn.
     fn ways(&self, strip: Strip, y: &dyn Fn(usize) -> f64) -> Vec<(&Arrow, Point, Point)> {
         let mut ways = Vec::new();
-        for arrow in
-            self.arrows.iter().filter(|arrow| arrow.times.0 >= strip.stretch.from).take(strip.size.x as usize / 3)
-        {
-            let (from, to) = (y(arrow.lanes.0), y(arrow.lanes.1));
-            let to = at(strip.x(arrow.times.1), from + (to - from) * f64::from(arrow.end_ppm) / 1e6);
-            ways.push((arrow, at(strip.x(arrow.times.0), from), to));
+        for arrow in self.arrows.iter().take(strip.size.x as usize / 2) {
+            let from = at(strip.x(arrow.times.0), y(arrow.lanes.0));
+            let to = at(strip.x(arrow.times.1), from.y + (y(arrow.lanes.1) - from.y) * f64::from(arrow.end_ppm) / 1e6);
+            // One that was sent before the strip begins comes in at its edge.
+            let hidden = if from.x < 0.0 { from.x / (from.x - to.x.max(0.0)) } else { 0.0 };
+            ways.push((arrow, from.toward(to, hidden), to));
         }
         ways
     }
@@ -223,7 +232,7 @@ impl Lanes {
         y: &dyn Fn(usize) -> f64,
         (svg, words): (&mut Svg, &mut Svg),
     ) {
-        let lost = ways.iter().filter(|(arrow, ..)| arrow.lost && !arrow.is_periodic).take(1);
+        let lost = ways.iter().filter(|(arrow, ..)| arrow.is_lost() && !arrow.is_periodic).take(1);
         let lost = lost.map(|(.., to)| ("lane__bad", *to, strip.lang.pick("lost", "丢失")));
         // A band says the same as the note that begins it.
         let moments = self
@@ -264,21 +273,25 @@ impl Lanes {
 }
 
 fn draw_arrows(strip: Strip, ways: Vec<(&Arrow, Point, Point)>, svg: &mut Svg, words: &Svg) {
-    let is_dense = ways.len() as f64 > strip.size.x / 12.0;
+    // Many arrows are drawn finer, or they would be a smear.
+    let is_dense = ways.iter().filter(|(arrow, ..)| !arrow.is_periodic).count() as f64 > strip.size.x / 12.0;
     for (arrow, from, to) in ways {
-        // Where many arrows would be a smear, only their ends are drawn.
-        let is_whole = !arrow.is_periodic && !is_dense;
-        if is_whole {
+        if !arrow.is_periodic {
             let (mut line, is_tip_free) = around(words, from, to);
-            if is_tip_free && !arrow.lost {
-                line += &head(from, to, 7.0);
+            // A message in flight ends between the lanes, where a head would point at a bystander.
+            if is_tip_free && arrow.ending == Ending::Arrived {
+                line += &head(from, to, if is_dense { 4.0 } else { 7.0 });
             }
-            svg.path(&tinted("lane__arrow", arrow.tint), &line);
+            let class = match arrow.ending {
+                _ if is_dense => "lane__arrow lane__arrow--fine",
+                Ending::Flying => "lane__arrow lane__arrow--flying",
+                _ if arrow.is_deciding => "lane__arrow lane__arrow--deciding",
+                _ => "lane__arrow",
+            };
+            svg.path(&tinted(class, arrow.tint), &line);
         }
-        match (arrow.lost, words.inks.iter().any(|(ink, _)| holds(grown(*ink, 6.0), to))) {
-            (true, false) => svg.path("lane__cross", &cross(to, if is_whole { 4.5 } else { 2.5 })),
-            (false, false) if !is_whole => svg.circle(&tinted("lane__arrow", arrow.tint), to, 2.0),
-            _ => {}
+        if arrow.is_lost() && !words.inks.iter().any(|(ink, _)| holds(grown(*ink, 6.0), to)) {
+            svg.path("lane__cross", &cross(to, if arrow.is_periodic || is_dense { 2.5 } else { 4.5 }));
         }
     }
 }

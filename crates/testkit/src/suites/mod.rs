@@ -46,6 +46,9 @@ pub mod stage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod story;
 #[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod strip;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod tasks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod teaching;
@@ -148,6 +151,8 @@ macro_rules! lesson_tests {
             story:
                 stories_come_to_their_end,
                 every_story_step_question_and_task_has_its_words;
+            strip:
+                the_arrows_are_the_messages_of_the_trace;
             tasks:
                 the_solution_solves,
                 the_tempting_wrong_move_does_not,

@@ -11,7 +11,8 @@ use yew::prelude::*;
 /// A lower strip has no room for two lanes.
 const HEIGHT_MIN: f64 = 44.0;
 
-/// Gives the lanes of a stretch of time: those of these actors first, and at most so many.
+/// Gives the lanes of a stretch of time: those of these actors first, in the room of so many. Actors that end with all
+/// nodes in order ask for lanes that stay as they are, if all have room.
 pub type LanesQuery = Callback<(Stretch, Rc<Vec<NodeId>>, usize), Lanes>;
 
 /// The properties of [`LanesView`].

@@ -13,7 +13,7 @@ use engine::sim::{LinkSettings, Micros, NodeId};
 /// These are no methods of [`Session`], so that each is loaded only with the part of the page that calls it.
 #[doc(hidden)]
 pub trait Playable {
-    /// The history of at most `count` nodes up to the present: the `actors`, and then those that talked last.
+    /// The history up to the present, in at most `count` lanes: the `actors` first, and idle nodes last.
     fn lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes;
     /// What a card of the story points at, so far.
     fn card(&self, index: usize, lang: Lang) -> Option<Card>;

@@ -1,4 +1,4 @@
-//! The lanes of the history strip: the states of a few nodes as bands, and the messages that changed something.
+//! The lanes of the history strip: the states of a few nodes as bands, and the messages between them.
 
 use super::any_run::AnyRun;
 use super::link::queries;
@@ -12,6 +12,9 @@ use crate::session::world::trace::{Head, Plain};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 
+/// The answers that go with a message are looked for among so many messages before it and after it.
+const PEERS_REACH: usize = 64;
+
 impl AnyRun {
     /// See [`crate::session::Playable::lanes`].
     pub(crate) fn history_lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes {
@@ -19,22 +22,28 @@ impl AnyRun {
         let first = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
         let first = first.max(here.saturating_sub(RECORDS_MAX));
         let passages = self.passages(first);
-        let nodes = lane_nodes(world.node_count(), actors, &passages, count);
+        let counting = self.counting(&passages);
+        let (nodes, has_others) = lane_nodes(world.node_count(), actors, (&passages, &counting), count);
         let lane = |id: NodeId| nodes.binary_search(&id).ok();
-        let arrow = |passage: &Passage| {
-            let lanes = (lane(passage.from)?, lane(passage.to)?);
-            let is_periodic = self.is_periodic(passage.sent, passage.id);
-            // A request may only join a queue, but its answer makes no sense without it.
-            let matters = passage.had_effect || !world.is_server(passage.from);
-            let (lost, end_ppm) = match passage.ending {
-                Ending::Flying if !is_periodic => (false, world.on_its_way(passage.id, self.now)?),
-                Ending::Arrived if matters && !is_periodic => (false, 1_000_000),
+        let arrow = |(passage, counts): (&Passage, &bool)| {
+            let end = |id| lane(id).or((has_others && *counts).then_some(nodes.len()));
+            let lanes = Some((end(passage.from)?, end(passage.to)?)).filter(|(from, to)| from != to)?;
+            let end_ppm = match passage.ending {
                 // Halfway, its cross would lie on a bystander's lane.
-                Ending::Lost(..) => (true, 1_000_000),
-                _ => return None,
+                Ending::Lost(..) => 1_000_000,
+                _ if !counts => return None,
+                Ending::Flying => world.on_its_way(passage.id, self.now)?,
+                Ending::Arrived => 1_000_000,
             };
-            let (times, tint) = ((trace.head(passage.sent)?.at, passage.until), trace.glyph(passage.sent)?.tint);
-            Some(Arrow { lanes, times, end_ppm, lost, is_periodic, tint })
+            Some(Arrow {
+                lanes,
+                times: (trace.head(passage.sent)?.at, passage.until),
+                end_ppm,
+                ending: passage.ending,
+                is_periodic: !counts,
+                is_deciding: self.is_deciding(passage),
+                tint: trace.glyph(passage.sent)?.tint,
+            })
         };
         let moment = |record: Head| {
             let words = match record.what {
@@ -47,12 +56,48 @@ impl AnyRun {
         self.add_down_bands(&nodes, &mut bands, lang);
         self.add_state_bands(&nodes, stretch.from, &mut bands, lang);
         bands.retain(|band| band.until >= stretch.from);
+        let mut names: Vec<String> = nodes.iter().map(|id| self.lane_name(*id, lang)).collect();
+        names.extend(has_others.then(|| say!(lang, "Others", "其他")));
         Lanes {
-            names: nodes.iter().map(|id| self.lane_name(*id, lang)).collect(),
-            arrows: passages.iter().rev().filter_map(arrow).collect(),
+            names,
+            arrows: passages.iter().zip(&counting).rev().filter_map(arrow).collect(),
             bands,
             moments: trace.range(first, here).rev().filter_map(moment).take(40).collect(),
         }
+    }
+
+    /// Whether a message is an answer on which its receiver acted, such as the vote that completes a majority.
+    fn is_deciding(&self, passage: &Passage) -> bool {
+        passage.had_effect && self.trace().message_type(passage.sent).is_some_and(|it| it.is_answer())
+    }
+
+    /// For each message, whether the strip must show it. A periodic answer counts if it decided something, if it came
+    /// earlier in the round of one that did, or if it brought the news of an answer that was lost or late.
+    fn counting(&self, passages: &[Passage]) -> Vec<bool> {
+        let trace = self.trace();
+        let is_periodic: Vec<bool> = passages.iter().map(|it| trace.is_periodic(it.sent)).collect();
+        let mut counting: Vec<bool> = is_periodic.iter().map(|is| !is).collect();
+        // An answer is caused by a delivery, and that by the sending of the question.
+        let round = |it: &Passage| Some(trace.head(trace.head(trace.head(it.sent)?.cause?)?.cause?)?.step);
+        for (place, one) in passages.iter().enumerate() {
+            let is_peer = |other: &usize| {
+                let it = &passages[*other];
+                (is_periodic[*other] && it.to == one.to && it.ending == Ending::Arrived)
+                    && trace.message_type(it.sent) == trace.message_type(one.sent)
+            };
+            let near = place.saturating_sub(PEERS_REACH)..passages.len().min(place + PEERS_REACH);
+            if !is_periodic[place] {
+                let next = (place..near.end).find(|other| passages[*other].from == one.from && is_peer(other));
+                if let Some(next) = next.filter(|it| one.ending != Ending::Arrived || passages[*it].until < one.until) {
+                    counting[next] = true;
+                }
+            } else if self.is_deciding(one) {
+                for other in near.filter(is_peer) {
+                    counting[other] |= passages[other].until <= one.until && round(&passages[other]) == round(one);
+                }
+            }
+        }
+        counting
     }
 
     /// A node's noun, if it is the only one of its kind and that is short; otherwise its name.
@@ -142,12 +187,13 @@ impl AnyRun {
                     }
                     Plain::Input(input @ (Input::Cut(..) | Input::Heal(..) | Input::HealAll | Input::Partition(_))) => {
                         for (peer, is_cut) in &mut peers {
-                            *is_cut = cuts(input, *id, *peer).unwrap_or(*is_cut);
+                            *is_cut = cuts(input, *id, *peer, &|id| world.is_server(id)).unwrap_or(*is_cut);
                         }
                         let (cut, all) = (peers.iter().filter(|it| it.1).count(), peers.len());
-                        let words = (2 * cut > all).then(|| match cut == all {
-                            true => say!(lang, "cut off", "被隔离"),
-                            false => say!(lang, "cut off from {cut} of {all}", "与 {all} 个中的 {cut} 个隔开"),
+                        let words = (2 * cut > all).then(|| match peers[..] {
+                            [(only, _)] => say!(lang, "cut off from {}", "与 {} 隔开", self.lane_name(only, lang)),
+                            _ if cut == all => say!(lang, "cut off", "被隔离"),
+                            _ => say!(lang, "cut off from {cut} of {all}", "与 {all} 个中的 {cut} 个隔开"),
                         });
                         let place = (lane, BandKind::CutOff);
                         self.switch(&mut bands, place, record.at, words.as_deref());
@@ -161,30 +207,50 @@ impl AnyRun {
 }
 
 /// Whether an input cuts or heals the way from one node to another; `None` if it leaves that as it is.
-fn cuts(input: &Input, from: NodeId, to: NodeId) -> Option<bool> {
+fn cuts(input: &Input, from: NodeId, to: NodeId, is_server: &dyn Fn(NodeId) -> bool) -> Option<bool> {
     match input {
         Input::Cut(a, b) if (*a, *b) == (from, to) => Some(true),
         Input::Heal(a, b) if (*a, *b) == (from, to) => Some(false),
         Input::HealAll => Some(false),
         Input::Partition(groups) => {
             let group = |id| groups.iter().position(|group| group.contains(&id));
-            Some(group(from)? != group(to)?)
+            let (own, other) = (group(from)?, group(to)?);
+            let servers = |place: usize| groups[place].iter().filter(|id| is_server(**id)).count();
+            // The side with fewer servers is the one that is cut off.
+            Some(own != other && servers(own) <= servers(other))
         }
         _ => None,
     }
 }
 
-/// At most `count` nodes, in order: the actors, and then those that talked last.
-fn lane_nodes(node_count: u16, actors: &[NodeId], passages: &[Passage], count: usize) -> Vec<NodeId> {
-    let mut nodes: Vec<NodeId> = Vec::new();
-    let talkers = passages.iter().rev().flat_map(|passage| [passage.from, passage.to]);
-    let all = (0..node_count).map(NodeId).filter(|_| actors.is_empty());
-    // Lanes stay as they are while the run plays, if all nodes have room.
-    let steady = all.clone().filter(|_| usize::from(node_count) <= count);
-    for id in actors.iter().copied().chain(steady).chain(talkers).chain(all) {
-        if let (Err(place), true) = (nodes.binary_search(&id), nodes.len() < count) {
-            nodes.insert(place, id);
+/// The nodes of at most `count` lanes, in order: the actors, then those with messages that count, and then the rest.
+/// Where the first two have no room, the last lane is left for all others, and the flag is set.
+fn lane_nodes(
+    node_count: u16,
+    actors: &[NodeId],
+    (passages, counting): (&[Passage], &[bool]),
+    count: usize,
+) -> (Vec<NodeId>, bool) {
+    let mut ranked: Vec<NodeId> = Vec::new();
+    let mut add = |ids: &[NodeId]| {
+        for id in ids {
+            if ranked.len() <= count && !ranked.contains(id) {
+                ranked.push(*id);
+            }
         }
+        ranked.len()
+    };
+    let mut needed = add(actors);
+    for (passage, _) in passages.iter().zip(counting).filter(|(_, counts)| **counts) {
+        needed = add(&[passage.from, passage.to]);
     }
-    nodes
+    for passage in passages {
+        add(&[passage.from, passage.to]);
+    }
+    for id in (0..node_count).filter(|_| actors.is_empty()) {
+        add(&[NodeId(id)]);
+    }
+    let has_others = needed > count;
+    ranked.truncate(count.saturating_sub(usize::from(has_others)));
+    ((0..node_count).map(NodeId).filter(|id| ranked.contains(id)).collect(), has_others)
 }

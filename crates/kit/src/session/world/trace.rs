@@ -27,6 +27,10 @@ impl MessageType {
     fn new(variant: u64, row: Option<MessageRow>) -> Self {
         Self { variant, purpose: row.map(|row| (row.kind, row.exchange, row.handler)) }
     }
+
+    pub fn is_answer(&self) -> bool {
+        self.purpose.is_some_and(|(_, exchange, _)| exchange != Exchange::Asks)
+    }
 }
 
 /// Gets the number out of a discriminant, which only a hasher can.
