@@ -44,8 +44,9 @@ tables! {
     try_it: "Try it", "试一试";
     done: "done", "已完成";
     all_suggestions: "All suggestions", "全部建议";
-    unsettled: "Not settled yet", "尚无结果";
-    run_to_see: "Press Run to see how it ends", "按“运行”，看看结果如何";
+    nothing_yet: "Nothing has happened yet", "还没有发生任何事";
+    comparison_limit: "Beyond 50,000 events, the two outcomes no longer follow the clock.", "事件超过 50,000 个后，两侧的结果不再随时钟更新。";
+    side_so_far: "{0}, so far", "{0}（到目前为止）";
     side_at: "{0}, at {1}", "{0}（{1} 时）";
     same_acts: "Same acts: {0}", "同样的操作：{0}";
     watch: "Watch", "观看";

@@ -84,17 +84,48 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
     trial.wait(Micros::from_s(3));
     assert!(trial.press(1));
     trial.watch();
-    let told = trial.player.explanation(&*trial.run, netsplit::i18n::Lang::En).expect("the press is explained");
+    let told = trial.player.explanation(&*trial.run, Lang::En).expect("the press is explained");
     let sentences: Vec<&str> = told.consequences.iter().map(|it| &*it.sentence).collect();
     assert!(sentences.iter().all(|it| !it.contains("write")), "{sentences:?}");
     assert_says(sentences[0], &["has expired"]);
 }
 
 #[test]
-fn the_outcome_follows_a_run_that_ends_after_the_comparison() {
+fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
     let mut trial = open("paxos", 0);
     act(&mut *trial.run, "slow P1 400ms; request P1 propose 1");
     assert_eq!(outcomes(&mut trial)[0], "nobody has the seat yet");
     wait(&mut *trial.run, 30_000);
-    assert_eq!(trial.player.later_outcome(&*trial.run, Lang::En).unwrap().words, "only P1 gets the seat");
+    assert_eq!(outcomes(&mut trial), ["only P1 gets the seat"; 2]);
+    let now = trial.run.status().now;
+    trial.player.switch(&mut *trial.run);
+    trial.watch();
+    assert_eq!((trial.run.status().now, trial.view().compared_at), (now, None), "Watch comes back to the same moment");
+}
+
+#[test]
+fn before_the_horizon_only_a_violation_is_judged() {
+    let mut trial = open("raft", 0);
+    assert!(trial.press(0));
+    trial.watch();
+    let [with, without] = trial.present().map(|it| (it.words, it.is_good));
+    assert_eq!((with, without), (("S4 takes over".into(), None), ("nobody takes over".into(), None)));
+    let mut trial = open("retry", 0);
+    assert!(trial.press(0) && trial.press(1));
+    trial.wait(Micros::from_ms(700));
+    assert_eq!((trial.present().map(|it| it.is_good), trial.view().is_settled), ([None, Some(false)], false));
+}
+
+#[test]
+fn beyond_the_limit_both_sides_stay_at_one_named_moment() {
+    let mut trial = open("raft", 0);
+    act(&mut *trial.run, "crash S2");
+    while trial.run.record_count() < 51_000 {
+        wait(&mut *trial.run, 1_000);
+    }
+    let [one, later] = [(); 2].map(|()| {
+        wait(&mut *trial.run, 1_000);
+        (trial.present(), trial.view().compared_at.expect("the moment is named"))
+    });
+    assert_eq!(one, later);
 }

@@ -102,7 +102,7 @@ impl LessonPage {
 
     pub(super) fn start_again_button(&self) -> Html {
         let (view, words) = (self.free.playground.as_ref(), PlayStrings::of(self.lang()).start_again);
-        let is_over = view.is_some_and(|view| view.next.is_none() && view.outcomes.is_some() && view.side == 1);
+        let is_over = view.is_some_and(|view| view.next.is_none() && view.is_settled && view.side == 1);
         let onclick = match view {
             Some(_) => self.links.play.reform(|_| PlayAct::Playground),
             None => self.links.act.reform(|_| Act::Rerun),

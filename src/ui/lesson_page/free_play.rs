@@ -21,7 +21,7 @@ use crate::ui::model::standstill::Motion;
 use crate::ui::stage::pick::toggled;
 use gloo_timers::callback::Timeout;
 use kit::board::{Flag, FlagKind, Marks, Remedy, Staging};
-use kit::session::playground::{Outcome, Player, PlaygroundView, PromiseView, promise};
+use kit::session::playground::{Player, PlaygroundView, PromiseView, promise};
 use kit::session::{Narration, Playable, ReadingClock, Report, Viewing, remedies};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -43,8 +43,6 @@ pub struct FreePlay {
     pub report: Option<Rc<Report>>,
     pub promise: Option<PromiseView>,
     pub playground: Option<PlaygroundView>,
-    /// How its shown side stands, if the run has gone on since the sides were compared.
-    pub later_outcome: Option<Outcome>,
     /// When the playground has something to do.
     pub due_at: Option<Micros>,
     /// Whether its further suggestions are unfolded, until one is pressed.
@@ -117,7 +115,7 @@ impl LessonPage {
     }
 
     fn skip(&mut self, ctx: &Context<Self>) {
-        let unsettled = self.free.playground.as_ref().filter(|view| view.outcomes.is_none());
+        let unsettled = self.free.playground.as_ref().filter(|view| !view.is_settled);
         if self.data.status.as_ref().is_some_and(|status| status.at_limit) {
             self.tell_end(Advance::Limit);
         } else if self.free.armed.is_some() {
@@ -312,7 +310,7 @@ impl LessonPage {
         let (now, is_over) = (run.status().now, || slice.is_over());
         let (narration, player) = (self.free.narration.as_mut(), self.modes.player_mut());
         let is_done =
-            narration.is_none_or(|it| it.work(now, &is_over)) && player.is_none_or(|it| it.work(&**run, &is_over));
+            player.is_none_or(|it| it.work(&**run, &is_over)) && narration.is_none_or(|it| it.work(now, &is_over));
         let again = self.links.page.clone();
         self.free.next_slice = (!is_done).then(|| Timeout::new(0, move || again.send_message(Msg::Narrate)));
         is_done
@@ -346,7 +344,6 @@ impl LessonPage {
         let (report, spoken) = (report.or(explained), self.spoken_outcomes());
         let player = self.modes.shown().player.as_deref();
         self.free.playground = player.map(|player| player.view(run, lang));
-        self.free.later_outcome = player.and_then(|player| player.later_outcome(run, lang));
         self.free.due_at = player.and_then(|player| player.next_at(run));
         self.free.promise = report.as_ref().and_then(|_| promise(run, player, lang));
         if let Some(promise) = &mut self.free.promise

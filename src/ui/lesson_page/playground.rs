@@ -10,7 +10,7 @@ use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
 use crate::ui::model::standstill::Motion;
 use crate::ui::widgets::notices::Tone;
-use kit::session::playground::{Player, Tick};
+use kit::session::playground::{Player, PlaygroundView, Tick};
 use yew::Context;
 
 /// What is to be pressed next.
@@ -106,7 +106,7 @@ impl LessonPage {
         let offered = view.suggestions.iter().position(|it| it.is_possible && !it.is_done);
         Some(match (view.next, view.horizon) {
             (Some(next), _) => Press::Suggestion(next),
-            (_, Some(horizon)) if player.is_under_way() || view.outcomes.is_none() => Press::Outcome(horizon),
+            (_, Some(horizon)) if player.is_under_way() || !view.is_settled => Press::Outcome(horizon),
             _ if view.side == 0 && !self.free.has_compared => Press::OtherSide,
             _ => offered.map_or(Press::Leave, Press::Optional),
         })
@@ -167,7 +167,7 @@ impl LessonPage {
 
     fn is_own_act_unfinished(&self) -> bool {
         let has_more = self.free.report.as_ref().is_some_and(|report| report.next_at.is_some());
-        self.free.playground.as_ref().is_some_and(|view| view.has_own_acts && (has_more || view.outcomes.is_none()))
+        self.free.playground.as_ref().is_some_and(|view| view.has_own_acts && (has_more || !view.is_settled))
     }
 
     /// A step by hand, if what the playground has to do comes before the world's next event.
@@ -187,10 +187,22 @@ impl LessonPage {
         self.notify(Tone::Info, PlayStrings::of(self.lang()).not_possible.to_owned());
     }
 
-    /// Both outcomes, for a screen reader.
+    /// Both outcomes, for a screen reader. Those that hold only so far are not read out at every change.
     pub(super) fn spoken_outcomes(&self) -> Option<String> {
-        let (view, strings) = (self.free.playground.as_ref()?, PlayStrings::of(self.lang()));
-        let both = view.sides.iter().zip(view.outcomes.as_ref()?);
-        Some(both.map(|(side, it)| fill(strings.side_outcome, &[side, &it.words])).collect())
+        let view = self.free.playground.as_ref().filter(|view| view.is_settled || view.is_resting)?;
+        let (strings, both) = (PlayStrings::of(self.lang()), view.outcomes.as_ref()?.iter().enumerate());
+        Some(
+            both.map(|(side, it)| fill(strings.side_outcome, &[&side_label(view, side, strings), &it.words])).collect(),
+        )
+    }
+}
+
+/// The name of a side, with the moment of its outcome unless that is settled and of the present.
+pub(super) fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> String {
+    let name = &view.sides[side];
+    match view.compared_at {
+        Some(at) => fill(strings.side_at, &[name, &at.to_string()]),
+        None if view.is_settled || view.horizon.is_none() => name.clone(),
+        None => fill(strings.side_so_far, &[name]),
     }
 }

@@ -2,14 +2,13 @@
 //! `actions`.
 
 use super::LessonPage;
-use super::playground::Press;
+use super::playground::{Press, side_label};
 use crate::i18n::fill;
 use crate::lessons::question;
 use crate::strings::PlayStrings;
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::stage_tool::StageTool;
-use crate::ui::model::standstill::Motion;
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::session::playground::{Player, PlaygroundView, SuggestionView};
 use yew::prelude::*;
@@ -105,37 +104,24 @@ impl LessonPage {
         }
     }
 
-    /// How the run that is shown has ended, and how the same acts end on the other side of the safeguard.
+    /// How the run that is shown stands, and how the same acts stand at this moment on the other side of the safeguard.
     fn both_outcomes(&self, view: &PlaygroundView, is_caption: bool) -> Html {
         let (strings, shown, other) = (PlayStrings::of(self.lang()), view.side, 1 - view.side);
-        let later = self.free.later_outcome.as_ref();
-        let outcome =
-            |side: usize| view.outcomes.as_ref().map(|both| later.filter(|_| side == shown).unwrap_or(&both[side]));
+        let outcome = |side: usize| view.outcomes.as_ref().map(|both| &both[side]);
         let is_good = |side| outcome(side).and_then(|it| it.is_good).map(|is| is.to_string());
-        // Until the sides can be compared, a request that has ended is the best that is known.
-        let request = self.free.report.as_ref().and_then(|report| report.request.as_deref());
-        let unknown = if matches!(self.playback.motion, Motion::Held | Motion::Stands) {
-            strings.run_to_see
-        } else {
-            strings.unsettled
-        };
-        let open = |side| if side == shown { request.unwrap_or(unknown) } else { strings.unsettled }.to_owned();
+        let role = if view.is_settled { "outcome" } else { "outcome-so-far" };
         let line = |side| match outcome(side) {
-            Some(it) => html! { <strong data-role="outcome" data-side={side.to_string()}>{ &it.words }</strong> },
-            None => html! { <strong class="outcome__open">{ open(side) }</strong> },
+            Some(it) => html! { <strong data-role={role} data-side={side.to_string()}>{ &it.words }</strong> },
+            // After an act, the other side may take a few frames to catch up.
+            None => {
+                html! { <strong class="outcome__open">{ view.horizon.map_or(strings.nothing_yet, |_| "…") }</strong> }
+            }
         };
         let is_left_alone = view.has_own_acts || view.next.is_none() && !self.is_playing();
         // Beside a column, the dock has Skip.
-        let awaited =
-            view.horizon.filter(|_| is_caption && !self.panes.presenter && is_left_alone && view.outcomes.is_none());
-        // The run may go on after the moment at which the two sides are compared.
-        let known_at = view.horizon.filter(|_| view.outcomes.is_some());
-        let dated = if later.is_some() { other } else { shown };
-        let label = |side: usize| match known_at.filter(|_| side == dated) {
-            Some(at) => fill(strings.side_at, &[&view.sides[side], &at.to_string()]),
-            None => view.sides[side].clone(),
-        };
-        let now = request.filter(|_| later.is_some() && known_at.is_some() && !is_caption);
+        let awaited = view.horizon.filter(|_| is_caption && !self.panes.presenter && is_left_alone && !view.is_settled);
+        let label = |side| side_label(view, side, strings);
+        let now = self.free.report.as_ref().and_then(|report| report.request.as_deref()).filter(|_| !is_caption);
         let (lacking, titles) = &view.missing;
         let missing =
             fill(strings.no_counterpart, &[&view.sides[*lacking], &titles.join(self.lang().pick("; ", "；"))]);
@@ -158,6 +144,7 @@ impl LessonPage {
                 </button>
                 <div class="playground__notes">
                     if self.is_promise_in_doubt() { { self.promise() } }
+                    if view.compared_at.is_some() { <p>{ strings.comparison_limit }</p> }
                     if !titles.is_empty() { <p data-role="no-counterpart">{ missing }</p> }
                 </div>
             </>

@@ -84,16 +84,31 @@ impl Trial {
         }
     }
 
-    /// Plays on until the outcomes are known. There are none without an act.
+    /// Plays on until the outcomes are settled. There are none without an act.
     pub fn outcomes(&mut self) -> Option<[Outcome; 2]> {
         loop {
             self.player.work(&*self.run, &|| false);
             let (view, now) = (self.view(), self.run.status().now);
-            if view.outcomes.is_some() {
+            if view.is_settled {
                 return view.outcomes;
             }
-            self.wait((view.horizon? - now).max(Micros::from_ms(10)));
+            self.wait((view.horizon? - now).max(Micros(1)));
         }
+    }
+
+    /// How both sides stand now.
+    pub fn present(&mut self) -> [Outcome; 2] {
+        self.player.update(&*self.run);
+        self.player.work(&*self.run, &|| false);
+        self.view().outcomes.expect("there is an act")
+    }
+
+    /// What the run's link opens.
+    fn shared(&self, entry: &Tested) -> Self {
+        let run = (entry.open_link)(&self.run.link().expect("it fits into a link")).expect("the link opens");
+        assert_eq!(run.digest(), self.run.digest());
+        let player = Player::resume(&*run, entry.open).expect("the link opens the playground");
+        Self { player, run, watched_s: 0.0 }
     }
 
     /// Presses each highlighted button in turn, with something in between.
@@ -110,7 +125,7 @@ impl Trial {
     /// What the page says of the side that is shown.
     fn page_text(&self, lang: Lang) -> String {
         let view = self.player.view(&*self.run, lang);
-        let outcome = view.outcomes.as_ref().map(|both| both[view.side].clone());
+        let outcome = view.outcomes.as_ref().filter(|_| view.is_settled).map(|both| both[view.side].clone());
         let outcome = outcome.map_or("…".to_owned(), |it| {
             let mark = it.is_good.map_or("", |is| if is { " (good)" } else { " (bad)" });
             it.words + mark
@@ -246,7 +261,9 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
             let gap = Micros(trial.run.pace().0 * percent / 100);
             trial.follow(&|trial| {
                 trial.watch();
-                trial.wait(gap);
+                if trial.view().next.is_some() {
+                    trial.wait(gap);
+                }
             });
             let found = trial.outcomes().expect("there are acts");
             assert_ne!(found[0].words, found[1].words, "{gap} between presses, on side {side}");
@@ -263,7 +280,7 @@ fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
     trial.follow(&Trial::watch);
     assert!(trial.watched_s <= WATCHED_S_MAX, "{} s", trial.watched_s);
     let (view, digest) = (trial.view(), trial.run.digest());
-    assert!(!view.has_own_acts && view.missing.1.is_empty(), "{view:?}");
+    assert!(view.is_settled && !view.has_own_acts && view.missing.1.is_empty(), "{view:?}");
     let outcomes = view.outcomes.expect("they are known when the run rests");
     let [without, with] = [1, 0].map(|_| {
         trial.player.switch(&mut *trial.run);
@@ -351,11 +368,35 @@ fn assert_links_agree(entry: &Tested, story: &Params) {
         }
         assert!(trial.act(Input::node(NodeId(0), NodeFault::Skew(1))), "seed {seed}");
         let outcomes = trial.outcomes().expect("there is an act");
-        let link = trial.run.link().expect("it fits into a link");
-        let run = (entry.open_link)(&link).expect("the link opens");
-        assert_eq!(run.digest(), trial.run.digest(), "seed {seed}");
-        let player = Player::resume(&*run, entry.open).expect("the link opens the playground");
-        let mut shared = Trial { player, run, watched_s: 0.0 };
-        assert_eq!(shared.outcomes(), Some(outcomes), "seed {seed}");
+        assert_eq!(trial.shared(entry).outcomes(), Some(outcomes), "seed {seed}");
+        assert_of_the_present(entry, &mut trial, &mut random, seed);
     }
+}
+
+/// At random moments, each side's outcome is that of its own link, and *Watch* changes neither.
+fn assert_of_the_present(entry: &Tested, trial: &mut Trial, random: &mut Random, seed: u64) {
+    let last_act = trial.run.script().0.last().expect("there is an act").at;
+    trial.wait(Micros(random.below(trial.run.pace().0 / 2)));
+    let (end, horizon) = (trial.run.status().now, trial.view().horizon);
+    let earlier = last_act + Micros(1 + random.below((end - last_act).0));
+    let [one, other] = [(); 2].map(|()| {
+        let seen = [earlier, end].map(|at| {
+            trial.run.seek_time(at);
+            let (both, view) = (trial.present(), trial.view());
+            let (shown, name) = (&both[view.side], format!("seed {seed}, side {}, at {at}", view.side));
+            if view.compared_at.is_none() {
+                assert_eq!(view.is_settled, Some(at) >= horizon, "{name}");
+                // Without the acts that had no counterpart, a link may settle sooner, and so lack the note of a violation.
+                let own = &trial.shared(entry).present()[view.side].words;
+                assert!(shown.words.starts_with(own) || own.starts_with(&shown.words), "{name}: {shown:?}, {own}");
+            }
+            let is_broken = trial.run.properties().iter().any(|it| matches!(it.verdict, Verdict::Violated(..)));
+            assert!(view.is_settled || shown.is_good == is_broken.then_some(false), "{name}: {shown:?}");
+            both
+        });
+        trial.player.switch(&mut *trial.run);
+        trial.wait(end - trial.run.status().now);
+        seen
+    });
+    assert_eq!(one, other, "seed {seed}");
 }

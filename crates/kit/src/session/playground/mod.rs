@@ -6,6 +6,7 @@
 mod acts;
 mod agenda;
 mod answer;
+mod comparison;
 mod other_side;
 mod player;
 mod setup;

@@ -3,15 +3,15 @@
 use super::acts::{Acts, LearnerInput};
 use super::agenda::Agenda;
 use super::answer::Answer;
-use super::other_side::OtherSide;
+use super::comparison::Comparison;
 use super::setup::{Open, Setup, Side};
 use crate::board::Remedy;
 use crate::session::api::session::Session;
-use crate::session::lesson::playground::{Outcome, PLAYGROUND_SEED};
-use crate::session::narration::report::{last_gesture, titles};
+use crate::session::lesson::playground::PLAYGROUND_SEED;
+use crate::session::narration::report::last_gesture;
 use crate::session::play::remedies::remedies;
 use crate::session::run::any_run::AnyRun;
-use engine::i18n::{Lang, Text};
+use engine::i18n::Lang;
 use engine::sim::{Input, Micros};
 
 /// What one press causes takes at most about this long to watch, in seconds, and the way to the outcomes this long.
@@ -32,15 +32,6 @@ pub enum Tick {
     Refused,
     /// The run has shown what the presses cause, and should stand still.
     Rests,
-}
-
-/// The other side of the switch, for the present acts.
-pub(super) struct Comparison {
-    other: OtherSide,
-    /// The side that replays the acts, and the titles of those that have no counterpart there.
-    pub missing: (Side, Vec<Text>),
-    /// For each side, in each language.
-    pub outcomes: Option<[[Outcome; 2]; 2]>,
 }
 
 /// Plays a playground. Each method takes the run that the player was made for.
@@ -272,39 +263,21 @@ impl Player {
         (self.agenda.armed, self.agenda.is_armed_last) = (armed, self.acts.all.is_empty());
     }
 
-    /// Plays the other side up to a time. `None` if it was `time_to_stop` first.
-    fn mirror(&mut self, run: &AnyRun, until: Micros, time_to_stop: &dyn Fn() -> bool) -> Option<()> {
-        let comparison = self.comparison.get_or_insert_with(|| Comparison {
-            other: OtherSide::new(&self.setup, self.side, run, &self.acts),
-            missing: (self.side.other(), Vec::new()),
-            outcomes: None,
-        });
-        let other = &mut comparison.other;
-        let is_done = other.work(&self.setup, until, time_to_stop);
-        is_done.then(|| comparison.missing.1.extend(titles(run, &other.mirror.take_missing())))
-    }
-
-    /// Works out the outcomes once they are due, until that is done or it is `time_to_stop`. Returns whether it is done.
+    /// Brings the other side to the run's moment, until that is done or it is `time_to_stop`. Returns whether it is done.
     pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
-        let (run, comparison) = (any(run), self.comparison.as_ref());
-        let is_open = self.agenda.planned.is_empty() && comparison.is_none_or(|it| it.outcomes.is_none());
-        let horizon = self.times.map(|(_, horizon)| horizon);
-        let Some(horizon) = horizon.filter(|at| is_open && *at <= run.branch().known_until) else {
+        let (run, setup, Some((_, horizon))) = (any(run), &self.setup, self.times) else {
             return true;
         };
-        let mirrored = self.mirror(run, horizon, time_to_stop);
-        let Some(comparison) = mirrored.and(self.comparison.as_mut()) else {
-            return false;
-        };
-        comparison.outcomes = Some(Side::BOTH.map(|side| {
-            let run = if side == self.side { run } else { &comparison.other.run };
-            let states = [&self.setup.starts[side].state, &run.state_at(horizon)];
-            Lang::ALL.map(|lang| self.setup.playground.outcome(states, run.trace(), lang))
-        }));
-        true
+        let comparison = self.comparison.get_or_insert_with(|| Comparison::new(setup, self.side, run, &self.acts));
+        let is_done = comparison.play(setup, run, [comparison.due_at(run, horizon), horizon], time_to_stop);
+        if is_done {
+            comparison.compare(setup, (self.side, run), horizon);
+        }
+        is_done
     }
 
-    /// Puts the other side's run in the place of this one, just before the first act. Switching back restores this one.
+    /// Puts the other side's run in the place of this one, just before the first act, to be played at least up to the
+    /// present. Switching back restores this one.
     pub fn switch(&mut self, session: &mut dyn Session) {
         self.work(session, &|| false);
         let run = any_mut(session);
@@ -312,11 +285,13 @@ impl Player {
         // The other side may send a message that was struck only later.
         let is_struck = |act: &LearnerInput| matches!(act.entry.input, Input::Message(..));
         let waits = self.agenda.planned.is_empty() && self.acts.all.iter().any(is_struck);
-        let end = self.times.map_or(known, |(rest, horizon)| horizon.min(if waits { known.max(rest) } else { known }));
-        self.mirror(run, end, &|| false);
-        if let Some(comparison) = &mut self.comparison {
-            core::mem::swap(run, &mut comparison.other.run);
-        }
+        let comparison =
+            self.comparison.get_or_insert_with(|| Comparison::new(&self.setup, self.side, run, &self.acts));
+        let end = self.times.map_or(known, |(rest, horizon)| {
+            horizon.min(if waits { known.max(rest) } else { known }).max(comparison.due_at(run, horizon))
+        });
+        comparison.play(&self.setup, run, [end, end], &|| false);
+        core::mem::swap(run, &mut comparison.other.run);
         (self.side, self.acts) = (self.side.other(), Acts::default());
         self.acts.update(&self.setup, run, &self.agenda);
         if let Some(first) = self.acts.all.first() {

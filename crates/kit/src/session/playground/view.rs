@@ -10,9 +10,6 @@ use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 
-/// A later outcome reads the whole run several times a second, so a longer run shows that of the comparison.
-const LATER_RECORDS_MAX: u32 = 50_000;
-
 /// A suggested act.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SuggestionView {
@@ -39,11 +36,17 @@ pub struct PlaygroundView {
     pub sides: [String; 2],
     /// The side that is shown.
     pub side: usize,
-    /// The outcomes, once they are known.
+    /// How both sides stand, from the first act on.
     pub outcomes: Option<[Outcome; 2]>,
+    /// Whether the run has reached the horizon. Before that, the outcomes hold only so far.
+    pub is_settled: bool,
+    /// Whether the run has shown what the last press causes.
+    pub is_resting: bool,
+    /// The moment of the outcomes, if the run has become too long for that to be the present.
+    pub compared_at: Option<Micros>,
     /// What had been shown before an optional act, once the run has come to that act.
     pub answer: Option<AnswerView>,
-    /// The time of the outcomes, once there is an act.
+    /// The time by which the last act has had its consequences.
     pub horizon: Option<Micros>,
     /// A side, and the titles of the acts that have no counterpart there.
     pub missing: (usize, Vec<String>),
@@ -82,15 +85,6 @@ pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option
 }
 
 impl Player {
-    /// The outcome of the shown side as it stands now, once a run with the learner's own acts has passed the comparison.
-    pub fn later_outcome(&self, run: &dyn Session, lang: Lang) -> Option<Outcome> {
-        let (run, (_, horizon)) = (any(run), self.times?);
-        let is_due = run.now > horizon && !self.acts.are_as_suggested() && run.state.at.records <= LATER_RECORDS_MAX;
-        is_due.then(|| {
-            self.setup.playground.outcome([&self.setup.starts[self.side].state, &run.state], run.trace(), lang)
-        })
-    }
-
     /// The playground as it stands.
     pub fn view(&self, run: &dyn Session, lang: Lang) -> PlaygroundView {
         let (plan, comparison) = (self.setup.plan(), self.comparison.as_ref());
@@ -100,8 +94,9 @@ impl Player {
         let armed = self.agenda.armed.filter(|_| self.agenda.is_armed_last);
         let last = self.queued().last().or(armed).or(pressed);
         let is_due = |it: &usize| suggestions[*it].is_possible && !plan.suggestions[*it].is_optional;
-        let outcomes = comparison.and_then(|it| it.outcomes.as_ref());
-        let outcomes = outcomes.filter(|_| self.agenda.planned.is_empty());
+        let (moment, horizon) = (comparison.and_then(|it| it.moment.as_ref()), self.times.map(|(_, at)| at));
+        let is_settled =
+            self.agenda.planned.is_empty() && moment.is_some_and(|it| it.is_at_limit || Some(it.at) >= horizon);
         let missing = comparison
             .map(|it| &it.missing)
             .map(|(side, titles)| (*side as usize, titles.iter().map(|it| it.get(lang).to_owned()).collect()));
@@ -112,9 +107,12 @@ impl Player {
             suggestions,
             sides: [0, 1].map(|side| plan.safeguard.labels[side].get(lang).to_owned()),
             side: self.side as usize,
-            outcomes: outcomes.map(|all| [0, 1].map(|side| all[side][usize::from(lang == Lang::Zh)].clone())),
+            outcomes: comparison.and_then(|it| it.outcomes(&self.setup, (self.side, any(run)), is_settled, lang)),
+            is_settled,
+            is_resting: !self.will_rest && self.acts.are_as_suggested(),
+            compared_at: moment.filter(|it| it.is_at_limit).map(|it| it.at),
             answer: self.answer(any(run), lang),
-            horizon: self.times.map(|(_, horizon)| horizon),
+            horizon,
             missing: missing.unwrap_or_default(),
             has_acts: !self.acts.all.is_empty() || self.agenda.armed.is_some(),
             has_own_acts: !self.acts.are_as_suggested(),

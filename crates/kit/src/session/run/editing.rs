@@ -40,8 +40,13 @@ impl AnyRun {
 
     /// The same at a time that is known.
     pub(crate) fn state_at(&self, at: Micros) -> State {
+        self.state_after(self.steps_at(at))
+    }
+
+    /// How many steps are taken by a time that is known.
+    pub(crate) fn steps_at(&self, at: Micros) -> u32 {
         let last = self.trace().range(0, self.trace().first_after(at)).next_back();
-        self.state_after(last.map_or(0, |record| record.step + 1))
+        last.map_or(0, |record| record.step + 1)
     }
 
     /// Goes to the time `at`, just before a step.

@@ -135,6 +135,11 @@ impl Mirror {
         self.read = run.trace().len();
     }
 
+    /// The acts that were not possible, since it was last asked.
+    pub fn take_refused(&mut self) -> Vec<Entry> {
+        core::mem::take(&mut self.refused)
+    }
+
     /// Gives up on the acts whose message has not come. Returns all that had no counterpart since it was last asked.
     pub fn take_missing(&mut self) -> Vec<Entry> {
         let left = self.pending.drain(..).map(|pending| pending.entry);

@@ -1,0 +1,117 @@
+//! Both sides of a playground's switch, at one moment.
+
+use super::acts::Acts;
+use super::other_side::OtherSide;
+use super::setup::{Setup, Side};
+use crate::session::lesson::playground::Outcome;
+use crate::session::narration::report::titles;
+use crate::session::run::any_run::AnyRun;
+use crate::session::world::state::State;
+use core::cell::OnceCell;
+use engine::i18n::{Lang, Text, say};
+use engine::sim::{Micros, RecordId};
+
+/// An outcome reads the whole run, several times a second. So once the last act has settled, the sides are compared only
+/// until one of them has this many records.
+const RECORDS_MAX: u32 = 50_000;
+
+/// The other side of the switch, for the present acts.
+pub(super) struct Comparison {
+    pub other: OtherSide,
+    /// The side that replays the acts, and the titles of those that have no counterpart there.
+    pub missing: (Side, Vec<Text>),
+    pub moment: Option<Moment>,
+}
+
+/// The moment at which the sides were last compared.
+pub(super) struct Moment {
+    pub at: Micros,
+    /// Whether the clock had gone on beyond it, because of the limit.
+    pub is_at_limit: bool,
+    states: [State; 2],
+    /// The lesson's outcomes of both sides, in each language that was asked for.
+    outcomes: [OnceCell<[Outcome; 2]>; 2],
+}
+
+impl Comparison {
+    /// For a `run` that is shown, and is on this `side`.
+    pub fn new(setup: &Setup, side: Side, run: &AnyRun, acts: &Acts) -> Self {
+        Self { other: OtherSide::new(setup, side, run, acts), missing: (side.other(), Vec::new()), moment: None }
+    }
+
+    /// The present, unless that is beyond the limit.
+    pub fn due_at(&self, run: &AnyRun, horizon: Micros) -> Micros {
+        let limit = |run: &AnyRun| run.trace().head(RecordId(RECORDS_MAX)).map_or(Micros::MAX, |record| record.at);
+        run.now.min(horizon.max(limit(run).min(limit(&self.other.run))))
+    }
+
+    /// Plays the other side up to a time. An act whose message has not come by the `horizon` is left out. Returns false
+    /// if it was `time_to_stop` first.
+    pub fn play(
+        &mut self,
+        setup: &Setup,
+        run: &AnyRun,
+        [until, horizon]: [Micros; 2],
+        time_to_stop: &dyn Fn() -> bool,
+    ) -> bool {
+        if !self.other.work(setup, until.min(horizon), time_to_stop) {
+            return false;
+        }
+        let mirror = &mut self.other.mirror;
+        let missing = if until < horizon { mirror.take_refused() } else { mirror.take_missing() };
+        self.missing.1.extend(titles(run, &missing));
+        self.other.work(setup, until, time_to_stop)
+    }
+
+    /// Takes both states at the moment that is due. The other side must have been played up to it.
+    pub fn compare(&mut self, setup: &Setup, (side, run): (Side, &AnyRun), horizon: Micros) {
+        let at = self.due_at(run, horizon).min(self.other.run.now);
+        let script = &run.branch().script;
+        // The reader may have gone back to just before an act, which the other side then has not had either.
+        let is_before_act = script.0.get(script.count_before(run.state.at.steps)).is_some_and(|next| next.at == at);
+        let runs = self.runs(side, run);
+        let steps = Side::BOTH.map(|it| {
+            let steps = match it == side && at == run.now {
+                true => run.state.at.steps,
+                false => runs[it].steps_at(at - Micros(u64::from(is_before_act))),
+            };
+            steps.max(setup.starts[it].state.at.steps)
+        });
+        let is_known = |moment: &Moment| moment.states.each_ref().map(|state| state.at.steps) == steps;
+        let is_at_limit = at < run.now;
+        if !self.moment.as_ref().is_some_and(is_known) {
+            let states = Side::BOTH.map(|it| runs[it].state_after(steps[it]));
+            self.moment = Some(Moment { at, is_at_limit, states, outcomes: Default::default() });
+        } else if let Some(moment) = &mut self.moment {
+            (moment.at, moment.is_at_limit) = (at, is_at_limit);
+        }
+    }
+
+    fn runs<'a>(&'a self, side: Side, run: &'a AnyRun) -> [&'a AnyRun; 2] {
+        Side::BOTH.map(|it| if it == side { run } else { &self.other.run })
+    }
+
+    /// How both sides stand. Until that `is_settled`, only a violated property is judged.
+    pub fn outcomes(
+        &self,
+        setup: &Setup,
+        (side, run): (Side, &AnyRun),
+        is_settled: bool,
+        lang: Lang,
+    ) -> Option<[Outcome; 2]> {
+        let (moment, runs) = (self.moment.as_ref()?, self.runs(side, run));
+        let read =
+            |it: Side| setup.playground.outcome([&setup.starts[it].state, &moment.states[it]], runs[it].trace(), lang);
+        let both = moment.outcomes[usize::from(lang == Lang::Zh)].get_or_init(|| Side::BOTH.map(read));
+        Some(Side::BOTH.map(|it| {
+            let (Outcome { words, is_good }, is_broken) = (both[it].clone(), moment.states[it].at.violations > 0);
+            if is_settled || is_broken && is_good == Some(false) {
+                Outcome { words, is_good }
+            } else if is_broken {
+                Outcome::new(false, say!(lang, "{words}; a guarantee is broken", "{words}；保证已被打破"))
+            } else {
+                Outcome::neutral(words)
+            }
+        }))
+    }
+}
