@@ -22,6 +22,7 @@ tables! {
     copy_next: "duplicate the next", "复制下一条";
 
     // The tab
+    free_play: "Free play", "自由操作";
     title: "Break something", "制造一个故障";
     intro: "This run is yours. Press a node, a link or a message, and choose what happens to it. This page then says what followed, by comparing the run with a copy in which you did nothing.",
         "这次运行由你做主。按下节点、链路或消息，再选择要对它做什么。页面会把这次运行与一份没有这个操作的副本作比较，告诉你随后发生了什么。";
@@ -40,10 +41,11 @@ tables! {
     to_story: "Back to the story", "回到讲解";
 
     // The playground
-    to_playground: "Open the playground", "打开试验场";
+    playground: "Guided playground", "引导式试验场";
+    to_playground: "Open the guided playground", "打开引导式试验场";
     try_it: "Try it", "试一试";
     done: "done", "已完成";
-    all_suggestions: "All suggestions", "全部建议";
+    press_to_start: "Nothing is moving. Press “{0}” to see the effect.", "现在没有消息在传递。按“{0}”，看看有什么影响。";
     nothing_yet: "Nothing has happened yet", "还没有发生任何事";
     comparison_limit: "Beyond 50,000 events, the two outcomes no longer follow the clock.", "事件超过 50,000 个后，两侧的结果不再随时钟更新。";
     side_so_far: "{0}, so far", "{0}（到目前为止）";

@@ -137,20 +137,32 @@ export default {
   ...forEachLesson([], (about) => (RECORDS[about.id] ? { 'its presses give two outcomes, which can be read on every screen': (visits) => playsEverywhere(visits, about) } : {})),
   ...forEachLesson([], ({ id }) => (LECTURES[id] ? { 'each of its stories has one': (visits) => playsLecture(visits, id) } : {})),
 
-  async 'the further suggestions are folded after the first act, and an optional one changes the outcome'(visits) {
-    const lesson = await open(visits, '#/lesson/voting?play=1');
+  async 'the suggestions stay in place, and an optional one changes the outcome'(visits) {
+    for (const screen of [LAPTOP, PHONE]) {
+      const lesson = await open(visits, '#/lesson/voting?play=1', screen);
+      const { page } = lesson;
+      await page.locator(NEXT).waitFor();
+      const places = () => page.$$eval('[data-role=suggestion]', (all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+      const before = await places();
+      assert.equal(await page.locator(`${SHOWN_SIDE}, ${OTHER_SIDE}`).count(), 0, 'nothing has happened yet');
+      const [right] = await follow(lesson);
+      await watch(lesson, '[data-role=suggestion][data-done=false]');
+      assert.notEqual((await outcomes(lesson))[0], right);
+      assert.deepEqual(await places(), before);
+    }
+  },
+
+  async 'both sides say how they stand so far, and an armed drop shows on its link'(visits) {
+    const lesson = await open(visits, '#/lesson/raft?play=1');
     const { page } = lesson;
-    const offered = () => page.locator('[data-role=suggestion]:visible').count();
-    const all = await offered();
-    assert.equal(await page.locator(`${SHOWN_SIDE}, ${OTHER_SIDE}`).count(), 0, 'nothing has happened yet');
-    const [right] = await follow(lesson);
-    assert.ok(all > 1 && (await offered()) === 1);
-    await page.click('[data-role=suggestions]');
-    await page.locator('[data-role=suggestions][aria-expanded=true]').waitFor();
-    assert.equal(await offered(), all);
-    await watch(lesson, '[data-role=suggestion][data-done=false]');
-    assert.notEqual((await outcomes(lesson))[0], right);
-    assert.equal(await offered(), 1);
+    await page.locator(NEXT).waitFor();
+    await watch(lesson, NEXT);
+    await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
+    assert.match(await page.innerText(OTHER_SIDE), /so far\s+nobody takes over/i);
+    assert.equal(await page.locator('.outcome[data-good]').count(), 0);
+    await lesson.revisit('#/lesson/retry?play=1');
+    await page.getByRole('button', { name: 'Drop the next reply' }).click();
+    await page.locator('.armed', { hasText: 'drop the next' }).waitFor();
   },
 
   async "a phone shows the outcome and the whole account of the learner's own act, and the outcomes stay in place"(visits) {
@@ -159,7 +171,8 @@ export default {
     await lesson.menu('node-3', 'Crash');
     const places = async () => [await page.locator(SHOWN_SIDE).boundingBox(), await page.locator(OTHER_SIDE).boundingBox()];
     const before = await places();
-    await page.locator('[data-role=suggestion]:visible').click();
+    await page.locator('[data-role=idle]', { hasText: 'Press “Let P1 claim the seat”' }).waitFor();
+    await page.locator(NEXT).click();
     assert.match((await outcomes(lesson))[0], /only P1 gets the seat/i);
     await assertWhole(lesson, 'phone');
     assert.deepEqual(await places(), before);

@@ -78,7 +78,8 @@ export default {
       const lesson = await visits.visit(screen);
       const hint = lesson.page.locator('.stage .coach', { hasText: screen.touch ? 'Tap to break it' : 'Click to break it' });
       await hint.waitFor();
-      await lesson.thing('node-1').click();
+      await hint.locator('text').click();
+      await lesson.page.locator('.node--open').waitFor();
       await lesson.page.keyboard.press('Escape');
       await hint.waitFor({ state: 'detached' });
       await lesson.page.reload();

@@ -3,7 +3,7 @@
 use crate::free_play::{act, assert_says, strike, wait};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
-use netsplit::sim::{MessageFault, Micros};
+use netsplit::sim::{MessageFault, Micros, NodeId};
 use testkit::suites::playground::Trial;
 
 fn open(id: &str, side: usize) -> Trial {
@@ -56,7 +56,7 @@ fn an_act_without_a_counterpart_is_named() {
 }
 
 #[test]
-fn undo_takes_back_a_whole_press_and_one_that_waits() {
+fn undo_takes_back_a_whole_press() {
     let mut trial = open("hdfs", 0);
     let start = (trial.view(), trial.run.digest());
     assert!(trial.press(0) && trial.press(1));
@@ -72,6 +72,7 @@ fn undoing_the_payment_leaves_its_reply_to_be_lost_again() {
     let mut trial = open("retry", 0);
     assert!(trial.press(0));
     let armed = trial.view();
+    assert_eq!(armed.awaited, Some((NodeId(0), NodeId(3), MessageFault::Drop)));
     assert!(trial.press(1));
     trial.watch();
     trial.player.undo(&mut *trial.run);
@@ -128,4 +129,39 @@ fn beyond_the_limit_both_sides_stay_at_one_named_moment() {
         (trial.present(), trial.view().compared_at.expect("the moment is named"))
     });
     assert_eq!(one, later);
+}
+
+#[test]
+fn a_press_during_another_ends_that_and_acts_at_once() {
+    let [hasty, patient] = [false, true].map(|watches| {
+        let mut trial = open("paxos", 0);
+        assert!(trial.press(0));
+        if watches {
+            trial.watch();
+        }
+        assert!(trial.press(1));
+        (trial.run.script().0.len(), trial.run.digest())
+    });
+    assert_eq!((hasty, hasty.0), (patient, 2));
+}
+
+#[test]
+fn the_race_takes_the_place_of_earlier_presses_which_stay_as_a_branch() {
+    let (mut alone, mut later) = (open("paxos", 0), open("paxos", 0));
+    assert!(alone.press(3) && later.press(0) && later.press(3));
+    let times: Vec<_> = alone.run.script().0.iter().map(|act| act.at).collect();
+    assert_eq!(times, [times[0]; 2]);
+    assert_eq!((later.run.digest(), later.run.branches().len()), (alone.run.digest(), 2));
+    assert_eq!(later.view().suggestions.iter().map(|it| it.is_done).collect::<Vec<_>>(), [false, false, false, true]);
+}
+
+#[test]
+fn where_nothing_moves_after_a_fault_the_request_is_pointed_at() {
+    let mut trial = open("voting", 0);
+    act(&mut *trial.run, "crash M2");
+    trial.present();
+    let view = trial.view();
+    assert_eq!(view.suggestions[view.starter.unwrap()].label, "Compute 7²");
+    assert!(trial.press(1));
+    assert_eq!(trial.view().starter, None);
 }

@@ -45,8 +45,6 @@ pub struct FreePlay {
     pub playground: Option<PlaygroundView>,
     /// When the playground has something to do.
     pub due_at: Option<Micros>,
-    /// Whether its further suggestions are unfolded, until one is pressed.
-    pub has_suggestions_out: bool,
     /// Whether the clicker has shown both of its sides, and come back to the one with the safeguard.
     pub has_compared: bool,
     pub marks: Rc<Marks>,
@@ -105,7 +103,6 @@ impl LessonPage {
             PlayAct::Playground => self.open_playground(),
             PlayAct::Suggest(place) => self.suggest(place),
             PlayAct::Side(side) => self.switch_side(side),
-            PlayAct::ShowSuggestions(are_out) => self.free.has_suggestions_out = are_out,
         }
     }
 
@@ -383,10 +380,12 @@ impl LessonPage {
             MessageFault::Duplicate => strings.copy_next,
             _ => strings.drop_next,
         };
+        let armed = self.free.armed.map(|(it, _)| (it.from, it.to, it.fault));
+        let armed = armed.or_else(|| self.free.playground.as_ref()?.awaited);
         let marks = Marks {
             pins: told.map(|told| told.node).collect(),
             remedies: if is_free { self.remedies(run) } else { Vec::new() },
-            armed: self.free.armed.filter(|_| is_free).map(|(it, _)| (it.from, it.to, awaited(it.fault))),
+            armed: armed.filter(|_| is_free).map(|(from, to, fault)| (from, to, awaited(fault))),
         };
         super::view_data::keep(&mut self.free.marks, marks);
         let flags = report.iter().flat_map(|report| &report.flags);

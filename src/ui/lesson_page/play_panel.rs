@@ -44,6 +44,7 @@ impl LessonPage {
         html! {
             <div class="play">
                 <div class="play__told">
+                    <p class="play__name">{ strings.free_play }</p>
                     if self.free.report.is_some() {
                         { self.outcome() }{ self.caused() }
                     } else {

@@ -73,7 +73,6 @@ impl LessonPage {
         if !view.is_some_and(|view| view.suggestions.get(place).is_some_and(|it| it.is_possible)) {
             return;
         }
-        self.free.has_suggestions_out = false;
         self.own_playground();
         if self.with_player(|player, run| player.press(run, place)) == Some(Tick::Refused) {
             self.tell_refusal();
@@ -81,7 +80,7 @@ impl LessonPage {
         if !self.is_playing() {
             self.play_or_rest();
         }
-        // The button gives way to the next.
+        // The focus goes on to the next button.
         if crate::ui::browser::focus::is_on_page("[data-role=suggestion]:focus") {
             self.attention.focus = Some(NEXT);
         }
@@ -103,7 +102,7 @@ impl LessonPage {
 
     pub(super) fn next_press(&self) -> Option<Press> {
         let (view, player) = (self.free.playground.as_ref()?, self.modes.shown().player.as_ref()?);
-        let offered = view.suggestions.iter().position(|it| it.is_possible && !it.is_done);
+        let offered = view.suggestions.iter().position(|it| it.is_possible && !it.is_done && !it.starts_over);
         Some(match (view.next, view.horizon) {
             (Some(next), _) => Press::Suggestion(next),
             (_, Some(horizon)) if player.is_under_way() || !view.is_settled => Press::Outcome(horizon),

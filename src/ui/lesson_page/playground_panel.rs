@@ -37,6 +37,7 @@ impl LessonPage {
         Some(html! {
             <div {class} data-role="playground" data-begun={view.has_acts.to_string()}>
                 <div class="playground__body">
+                    if !is_caption { <p class="play__name">{ PlayStrings::of(lang).playground }</p> }
                     <h2 class="playground__question">{ view.question.as_deref().unwrap_or(question(about, lang)) }</h2>
                     if is_projected { { self.next_button(view) } } else { { self.suggestions(view) } }
                     <div class="playground__result">
@@ -44,6 +45,7 @@ impl LessonPage {
                     </div>
                     <div class="playground__told">
                         if is_told { { self.caused() } } else { <p class="playground__scene">{ &view.scene }</p> }
+                        if !is_projected { { self.starter_hint(view) } }
                     </div>
                 </div>
                 if is_caption && !is_projected { { self.caption_buttons(view) } }
@@ -72,28 +74,24 @@ impl LessonPage {
         })
     }
 
-    /// After the first act, a column shows one suggestion, and the others on request.
     fn suggestions(&self, view: &PlaygroundView) -> Html {
-        let strings = PlayStrings::of(self.lang());
-        let untried = view.suggestions.iter().position(|it| it.is_possible && !it.is_done);
-        let first = view.next.or(untried).unwrap_or(view.suggestions.len().saturating_sub(1));
-        let button = |(place, it)| self.suggestion(place, it, view.next == Some(place), place == first);
-        let can_fold = view.has_acts && view.suggestions.len() > 1;
-        let is_folded = can_fold && !self.free.has_suggestions_out;
+        let button = |(place, it)| self.suggestion(place, it, view.starter.or(view.next) == Some(place));
         html! {
-            <div class={classes!("playground__try", is_folded.then_some("playground__try--folded"))} role="group" aria-label={strings.try_it}>
-                <>{ for view.suggestions.iter().enumerate().map(button) }</>
-                if can_fold {
-                    <button type="button" class="btn playground__unfold" data-role="suggestions" aria-label={strings.all_suggestions}
-                        title={strings.all_suggestions} aria-expanded={(!is_folded).to_string()}
-                        onclick={self.on_play(PlayAct::ShowSuggestions(is_folded))}>{ icon(Sign::Unfold) }</button>
-                }
+            <div class="playground__try" role="group" aria-label={PlayStrings::of(self.lang()).try_it}>
+                { for view.suggestions.iter().enumerate().map(button) }
             </div>
         }
     }
 
-    fn suggestion(&self, place: usize, it: &SuggestionView, is_next: bool, is_first: bool) -> Html {
-        let class = classes!("btn", is_next.then_some("btn--primary"), (!is_first).then_some("playground__further"));
+    /// Names the press that would start something, while no request has met the learner's last act.
+    fn starter_hint(&self, view: &PlaygroundView) -> Option<Html> {
+        self.free.report.as_ref().filter(|report| report.request.is_none() && report.consequences.len() < 2)?;
+        let words = fill(PlayStrings::of(self.lang()).press_to_start, &[&view.suggestions[view.starter?].label]);
+        Some(html! { <p class="playground__idle" data-role="idle">{ words }</p> })
+    }
+
+    fn suggestion(&self, place: usize, it: &SuggestionView, is_next: bool) -> Html {
+        let class = classes!("btn", is_next.then_some("btn--primary"));
         html! {
             <button type="button" {class} data-role="suggestion" data-done={it.is_done.to_string()}
                 aria-disabled={(!it.is_possible).to_string()} onclick={self.on_play(PlayAct::Suggest(place))}

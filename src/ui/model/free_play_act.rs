@@ -45,8 +45,6 @@ pub enum PlayAct {
     Suggest(usize),
     /// Show the playground with its safeguard (0), or without (1).
     Side(usize),
-    /// Unfold or fold a playground's further suggestions.
-    ShowSuggestions(bool),
     /// Show the table of logs, or hide it.
     Logs(bool),
     /// Open the dialog that adds this moment to *My story*.

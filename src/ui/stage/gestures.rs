@@ -7,7 +7,6 @@ use crate::ui::browser::chunks::Slot;
 use crate::ui::model::partition::side_of_stroke;
 use crate::ui::model::stage_tool::StageTool;
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence};
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -100,8 +99,7 @@ impl Stage {
         }
         // Browsers move a finger's press to a nearby node or button, so its stroke may begin on anything.
         let is_finger_stroke = event.pointer_type() == "touch" && matches!(tool, StageTool::Look | StageTool::Cut);
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        if target.is_some_and(|target| matches!(target.closest(".remedy"), Ok(Some(_)))) {
+        if keys::is_within(event, ".remedy, .coach") {
             return Press { stroke: Vec::from_iter(is_finger_stroke.then_some(at)), ..Press::default() };
         }
         let hit = event.target().and_then(keys::picked);

@@ -12,6 +12,12 @@ pub fn picked(target: web_sys::EventTarget) -> Option<Pick> {
     pick::from_tag(&item.get_attribute("data-pick")?)
 }
 
+/// Whether an event happened within an element that matches a selector.
+pub fn is_within(event: &web_sys::Event, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+}
+
 /// Enter, and space where it is free, opens the menu; up and down go to the next thing of the same layer.
 pub fn on_key(event: KeyboardEvent, space_opens: bool) -> Option<Pick> {
     match event.key().as_str() {

@@ -149,6 +149,8 @@ pub struct Stage {
     board: Rc<Board>,
     marks: DrawnMarks,
     press: Press,
+    /// The node that the hint points at.
+    hinted: Option<NodeId>,
     /// How far each plate was from its place before the last change of sides, and how many changes there were.
     glide: (Vec<Point>, u32),
 }
@@ -169,6 +171,7 @@ impl Component for Stage {
             board: Rc::default(),
             marks: DrawnMarks::default(),
             press: Press::default(),
+            hinted: None,
             glide: (Vec::new(), 0),
         };
         stage.draw(ctx.props());
@@ -217,7 +220,11 @@ impl Component for Stage {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (props, board) = (ctx.props(), &self.board);
         let (lang, space_opens) = (props.lang, props.space_opens);
-        let on_click = ctx.link().callback(|event: MouseEvent| StageMsg::Click(event.target().and_then(keys::picked)));
+        let hinted = self.hinted.map(Pick::Node);
+        let on_click = ctx.link().callback(move |event: MouseEvent| {
+            let on_hint = hinted.filter(|_| keys::is_within(&event, ".coach"));
+            StageMsg::Click(on_hint.or_else(|| event.target().and_then(keys::picked)))
+        });
         let pointer = ctx.link().callback(StageMsg::Pointer);
         let on_key = props.on_pick.filter_reform(move |event| keys::on_key(event, space_opens));
         let class = classes!(
@@ -309,7 +316,8 @@ impl Stage {
             staging.lamps.is_empty() || own.is_some_and(|own| board.scene.nodes.iter().any(|it| it.at.y < own.at.y))
         };
         let first = staging.servers.iter().find(is_clear).or(staging.servers.first());
-        if let Some(server) = crowned.or(first.copied()).filter(|_| props.coach) {
+        self.hinted = crowned.or(first.copied()).filter(|_| props.coach);
+        if let Some(server) = self.hinted {
             board.hint(&self.layout, server, hint().get(props.lang));
         }
         self.marks = marks;

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::pins;
 use super::room::Room;
 use super::staging::{Card, Staging};
-use super::svg::{Font, Svg, at, chip_width};
+use super::svg::{Font, Svg, at, chip_width, curve};
 use crate::scene::{Area, Point, Subject};
 use engine::sim::{Input, NodeId};
 use std::rc::Rc;
@@ -81,7 +81,9 @@ impl Marks {
         }
         if let Some((from, to, words)) = self.armed {
             let size = at(chip_width(font, words), font.size + 7.0);
-            if let Some(place) = take(room, layout.wire(from, to).at(0.3), size) {
+            let lane = layout.lane(from, to);
+            svg.path("armed__way", &curve(lane.piece(0.0, 0.5)));
+            if let Some(place) = take(room, lane.at(0.5), size) {
                 svg.chip("armed", at(place.x - size.x / 2.0, place.y), font, words);
             }
         }

@@ -213,7 +213,9 @@ fn record(entry: &Tested, story: &Params) -> String {
     }
     let start = Trial::of(entry, story, 0);
     let suggestions = start.view().suggestions;
-    for order in orders(suggestions.len()) {
+    // After other presses, an alternative gives the run that it gives alone.
+    let is_new = |order: &Vec<usize>| order[1..].iter().all(|it| !suggestions[*it].starts_over);
+    for order in orders(suggestions.len()).into_iter().filter(is_new) {
         let mut trial = Trial::of(entry, story, 0);
         let is_possible = order.iter().all(|place| {
             let is_pressed = trial.press(*place);
@@ -275,7 +277,7 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
 /// The outcomes of the suggested presses, which each side explains in its own way.
 fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
     let mut trial = Trial::of(entry, story, 0);
-    assert!((1..=3).contains(&trial.view().suggestions.len()));
+    assert!((1..=3).contains(&trial.view().suggestions.iter().filter(|it| !it.starts_over).count()));
     assert_eq!(trial.run.nodes(), Trial::of(entry, story, 1).run.nodes());
     trial.follow(&Trial::watch);
     assert!(trial.watched_s <= WATCHED_S_MAX, "{} s", trial.watched_s);
@@ -298,7 +300,8 @@ fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
 
 /// An optional act after the experiment adds to its answer, on either side, and takes nothing from it.
 fn assert_answer_stays(trial: &mut Trial, outcomes: &[Outcome; 2], told: [&[Consequence]; 2]) {
-    let Some(next) = trial.view().suggestions.iter().position(|it| it.is_possible && !it.is_done) else {
+    let Some(next) = trial.view().suggestions.iter().position(|it| it.is_possible && !it.is_done && !it.starts_over)
+    else {
         return;
     };
     assert!(trial.press(next));

@@ -188,6 +188,9 @@ fn ballot_wins(world: &World<Paxos>, records: Step) -> Option<usize> {
     option_of(world, world.protocol().proposers(), winner)
 }
 
+/// The time that both buyers take to learn the result, if they begin together.
+const RACE_MS: u64 = 200;
+
 /// Two buyers want one seat, and the later one adopts the value that was accepted, or ignores it.
 fn playground() -> Playground<Paxos> {
     let adoption = Safeguard::new(
@@ -198,8 +201,8 @@ fn playground() -> Playground<Paxos> {
         "Value 1 gives P1 the seat; value 2 gives it to P2. Five acceptors vote. Before proposing, a buyer asks them about earlier votes.",
         "值 1 表示座位归 P1，值 2 表示归 P2，由五个接受者投票。买家提议前，先询问它们接受过什么值。",
     );
-    let first = Do(|_| Some(ask(NodeId(0), &Request::Propose(1))));
-    let second = Do(|_| Some(ask(NodeId(1), &Request::Propose(2))));
+    let first = || Do(|_| Some(ask(NodeId(0), &Request::Propose(1))));
+    let second = || Do(|_| Some(ask(NodeId(1), &Request::Propose(2))));
     let crashes = [
         Do(|_| Some(Input::node(NodeId(4), NodeFault::Crash))),
         Do(|_| Some(Input::node(NodeId(5), NodeFault::Crash))),
@@ -208,9 +211,10 @@ fn playground() -> Playground<Paxos> {
     ];
     Playground::new(adoption, Micros::from_ms(80), outcome, explain)
         .start(scene, &[WaitMs(10)])
-        .suggest(Text::new("Let P1 claim the seat", "让 P1 订座"), &[first, WaitMs(80)])
-        .suggest(Text::new("Let P2 claim the seat", "让 P2 订座"), &[second, WaitMs(80)])
+        .suggest(Text::new("Let P1 claim the seat", "让 P1 订座"), &[first(), WaitMs(80)])
+        .suggest(Text::new("Let P2 claim the seat", "让 P2 订座"), &[second(), WaitMs(80)])
         .offer(Text::new("Crash three acceptors", "让三个接受者崩溃"), &crashes)
+        .alternative(Text::new("Let both race instead", "改为两人同时抢座"), &[first(), second(), WaitMs(RACE_MS)])
 }
 
 fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
@@ -244,10 +248,22 @@ fn stranded(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(record, id, words))
 }
 
+/// The buyer that loses a race, before anything is chosen.
+fn overtaken(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
+    let mut racing = played.notes().take_while(|(.., note)| !matches!(note, Note::Learned { .. }));
+    let (record, id, _) = racing.find(|(.., note)| matches!(note, Note::Preempted { .. }))?;
+    let words = say!(
+        lang,
+        "Both ask at once. P{id} is refused, because its rival's ballot has the higher number.",
+        "两人同时询问。对手的提案编号更大，所以 P{id} 被拒绝。"
+    );
+    Some(Sentence::new(record, id, words))
+}
+
 fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     let (paxos, chosen) = (played.world.protocol(), choices(played));
     let Some(&(record, id, first)) = chosen.first() else {
-        return stranded(played, lang).into_iter().collect();
+        return overtaken(played, lang).into_iter().chain(stranded(played, lang)).collect();
     };
     let (need, all) = (paxos.phase_2_quorum(), paxos.acceptors().count());
     let value = value_words(first.decree, lang);
@@ -256,7 +272,8 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
         "The acceptors choose {value}: it is first to win a majority, {need} of {all} votes.",
         "{value} 最先得到多数票（{all} 票中的 {need} 票），就此被选定。"
     );
-    let mut sentences = vec![Sentence::new(record, id, words)];
+    let mut sentences = Vec::from_iter(overtaken(played, lang));
+    sentences.push(Sentence::new(record, id, words));
     // A quorum of promises for a higher ballot includes an acceptor that chose.
     sentences.extend(played.notes().find_map(|(record, id, note)| {
         let Note::Proposed { ballot, decree, reported, .. } = *note else {
@@ -306,9 +323,9 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
             "Only {left} of {all} acceptors are left, so no further ballot can succeed.",
             "{all} 个接受者只剩 {left} 个，之后的提案都无法通过。"
         );
-        // Of four sentences, the first matters least by now.
-        sentences.drain(..sentences.len().saturating_sub(2));
         sentences.extend(crash.crashed().map(|id| Sentence::new(crash, id, words)));
     }
+    // Of four sentences, the first matters least by now.
+    sentences.drain(..sentences.len().saturating_sub(3));
     sentences
 }

@@ -134,6 +134,8 @@ pub(crate) struct Suggestion {
     pub label: Text,
     pub moves: Moves,
     pub is_optional: bool,
+    /// Whether it takes the place of the presses before it.
+    pub starts_over: bool,
 }
 
 /// A playground without the protocol's types.
@@ -206,9 +208,16 @@ impl<P: Protocol> Playground<P> {
         self.with_button(label, moves, true)
     }
 
+    /// Adds a button after all others, for another way to begin. If others were pressed, it starts a branch before them.
+    pub fn alternative(mut self, label: Text, moves: &[Move<P>]) -> Self {
+        let moves = self.timed(moves);
+        self.plan.suggestions.push(Suggestion { label, moves, is_optional: true, starts_over: true });
+        self
+    }
+
     fn with_button(mut self, label: Text, moves: &[Move<P>], is_optional: bool) -> Self {
         let moves = self.timed(moves);
-        self.plan.suggestions.push(Suggestion { label, moves, is_optional });
+        self.plan.suggestions.push(Suggestion { label, moves, is_optional, starts_over: false });
         self
     }
 

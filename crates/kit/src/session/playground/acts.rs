@@ -67,8 +67,10 @@ impl Acts {
         for first in 0..self.all.len() {
             // Of two suggestions that do the same, it is the one whose turn has come.
             let turn = self.presses.last().map_or(0, |press| press.suggestion + 1);
-            let found =
-                (turn..turn + count).find_map(|it| Some((it % count, self.parts(setup, agenda, it % count, first)?)));
+            // An alternative may begin as another suggestion does.
+            let alternatives = (0..count).filter(|it| setup.plan().suggestions[*it].starts_over);
+            let mut order = alternatives.chain((turn..turn + count).map(|it| it % count));
+            let found = order.find_map(|it| Some((it, self.parts(setup, agenda, it, first)?)));
             if let Some((suggestion, parts)) = found {
                 for (place, offer) in parts {
                     self.all[place].part_of = Some((self.presses.len(), offer));

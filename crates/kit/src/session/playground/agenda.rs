@@ -4,7 +4,7 @@ use super::setup::Setup;
 use crate::session::api::session::Session;
 use crate::session::play::reading_clock::{ReadingClock, Viewing};
 use crate::session::run::any_run::AnyRun;
-use engine::sim::{Input, Micros};
+use engine::sim::{Input, MessageFault, Micros, NodeId};
 
 /// The time that a stretch takes to watch is estimated in frames of this length, within these bounds.
 const FRAME_S: f64 = 0.25;
@@ -34,6 +34,22 @@ impl Agenda {
         let mut flights = run.state.world.flights().into_iter();
         let flight = flights.find(|it| matches!(input, Input::Message(id, _) if id == it.id))?;
         Some((flight.halfway_at(), input))
+    }
+
+    /// The sender and the receiver of the awaited message, and its fault. They are found by trying the next suggestion.
+    pub fn awaited(&self, setup: &Setup) -> Option<(NodeId, NodeId, MessageFault)> {
+        let next = setup.plan().suggestions.get(self.armed? + 1);
+        let mut run = setup.starts[0].fork();
+        for (_, offer) in next.iter().flat_map(|it| &it.moves.inputs) {
+            run.inject(setup.playground.input(*offer, &run.state)?).ok()?;
+        }
+        for _ in 0..STEPS_MAX {
+            if let Some((_, Input::Message(id, fault))) = self.catch(setup, &run) {
+                return run.state.world.flights().iter().find(|it| it.id == id).map(|it| (it.from, it.to, fault));
+            }
+            run.step().then_some(())?;
+        }
+        None
     }
 
     /// The time beyond which the run must not go before [`Self::perform`].

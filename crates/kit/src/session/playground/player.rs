@@ -143,37 +143,49 @@ impl Player {
         (self.will_rest, self.agenda.is_armed_last) = (false, false);
     }
 
-    /// Follows a suggestion: now, or when the presses before it are over.
+    /// Follows a suggestion now. The press before it is first played to its end, so the runs do not depend on haste.
     pub fn press(&mut self, run: &mut dyn Session, suggestion: usize) -> Tick {
         self.agenda.is_armed_last = self.setup.moves(suggestion).catches;
         if self.agenda.is_armed_last {
             self.agenda.armed = Some(suggestion);
             return Tick::Idle;
         }
-        if !self.is_busy(run) {
-            self.before_act(run);
-            self.agenda.busy_until = any(run).now;
+        self.finish(run);
+        if let Some(first) = self.acts.presses.first().filter(|_| self.setup.plan().suggestions[suggestion].starts_over)
+        {
+            any_mut(run).go_before(first.step, first.at);
         }
-        let (moves, from) = (self.setup.moves(suggestion), self.agenda.busy_until);
+        self.before_act(run);
+        let (moves, from) = (self.setup.moves(suggestion), any(run).now);
         let inputs = moves.inputs.iter().map(|(at, offer)| (from + *at, *offer));
-        self.agenda.planned.extend(inputs);
+        self.agenda.planned = inputs.collect();
         (self.agenda.busy_until, self.will_rest) = (from + moves.span, true);
         let tick = self.tick(run);
         self.hurry(run);
         tick
     }
 
-    /// Whether a press would have to wait.
-    pub(super) fn is_busy(&self, run: &dyn Session) -> bool {
-        !self.agenda.planned.is_empty() || self.will_rest && any(run).now < self.agenda.busy_until
+    /// Plays the rest of the press that is under way, at once.
+    fn finish(&mut self, session: &mut dyn Session) {
+        while self.is_busy(session) {
+            let (run, end) = (any_mut(session), self.agenda.busy_until);
+            let until = self.agenda.next_at(&self.setup, run).map_or(end, |at| at.min(end)).max(run.now);
+            while run.next_at().is_some_and(|at| at <= until) {
+                if !run.step() {
+                    return;
+                }
+            }
+            run.wait_until(until);
+            if run.now < until {
+                return;
+            }
+            self.tick(session);
+        }
     }
 
-    /// The suggestions that were pressed, and have not begun.
-    pub(super) fn queued(&self) -> impl Iterator<Item = usize> {
-        self.agenda.planned.iter().filter_map(|(_, offer)| {
-            let mut all = self.setup.plan().suggestions.iter();
-            all.position(|it| it.moves.inputs.first().is_some_and(|it| it.1 == *offer))
-        })
+    /// Whether a press is still being played.
+    pub(super) fn is_busy(&self, run: &dyn Session) -> bool {
+        !self.agenda.planned.is_empty() || self.will_rest && any(run).now < self.agenda.busy_until
     }
 
     /// The time to which the run hurries, and how many seconds that may take.
@@ -183,14 +195,9 @@ impl Player {
             let end = if self.will_rest { rest } else { horizon };
             return Some((end, if end < horizon { PRESS_S } else { OUTCOME_S }));
         };
-        let last = self.queued().last();
-        let goes_on = last.map_or(rest < horizon, |last| self.setup.goes_on_after(last));
-        let (end, queued_s) = (self.agenda.busy_until, self.queued().count() as f64 * PRESS_S);
+        let end = self.agenda.busy_until;
         let settled = end.max(*last_at + self.setup.plan().settles_in);
-        Some(match goes_on {
-            true => (end, queued_s + PRESS_S),
-            false => (settled, queued_s + OUTCOME_S),
-        })
+        Some(if rest < horizon { (end, PRESS_S) } else { (settled, OUTCOME_S) })
     }
 
     /// Sets the pace after an act.
@@ -234,15 +241,8 @@ impl Player {
         self.will_rest
     }
 
-    /// Takes back a press that waits, or else the last press or act as a whole.
+    /// Takes back the last press or act as a whole.
     pub fn undo(&mut self, run: &mut dyn Session) {
-        if let Some(last) = self.queued().last() {
-            let (moves, agenda) = (self.setup.moves(last), &mut self.agenda);
-            let kept = agenda.planned.len().saturating_sub(moves.inputs.len());
-            agenda.planned.truncate(kept);
-            agenda.busy_until = agenda.busy_until - moves.span;
-            return;
-        }
         let mut presses = self.acts.all.iter().rev().map_while(|act| Some(self.acts.presses[act.part_of?.0]));
         let (mut armed, mut press) = (self.agenda.armed, presses.next());
         // A catch was pressed before the press that sent its message, so it waits again.

@@ -8,7 +8,7 @@ use crate::session::narration::report::{Consequence, Report};
 use crate::session::run::any_run::AnyRun;
 use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
-use engine::sim::Micros;
+use engine::sim::{Input, MessageFault, Micros, NodeId};
 
 /// A suggested act.
 #[derive(Clone, PartialEq, Debug)]
@@ -19,6 +19,8 @@ pub struct SuggestionView {
     pub is_done: bool,
     /// Whether it can be pressed now.
     pub is_possible: bool,
+    /// Whether it takes the place of the presses before it.
+    pub starts_over: bool,
 }
 
 /// A playground at one moment. Of each pair, the first is with the safeguard.
@@ -32,6 +34,10 @@ pub struct PlaygroundView {
     pub suggestions: Vec<SuggestionView>,
     /// The one whose turn it is.
     pub next: Option<usize>,
+    /// One that makes a request, if nothing is left to happen after the learner's own acts.
+    pub starter: Option<usize>,
+    /// The sender and the receiver of a message that a suggestion waits for, and what it will do to that.
+    pub awaited: Option<(NodeId, NodeId, MessageFault)>,
     /// The labels of the switch.
     pub sides: [String; 2],
     /// The side that is shown.
@@ -92,7 +98,7 @@ impl Player {
         let suggestions: Vec<_> = places.map(|it| self.suggestion(run, it, lang)).collect();
         let pressed = self.acts.last_press(&self.setup).map(|it| it.suggestion);
         let armed = self.agenda.armed.filter(|_| self.agenda.is_armed_last);
-        let last = self.queued().last().or(armed).or(pressed);
+        let last = armed.or(pressed);
         let is_due = |it: &usize| suggestions[*it].is_possible && !plan.suggestions[*it].is_optional;
         let (moment, horizon) = (comparison.and_then(|it| it.moment.as_ref()), self.times.map(|(_, at)| at));
         let is_settled =
@@ -104,6 +110,8 @@ impl Player {
             question: plan.question.as_ref().map(|it| it.get(lang).to_owned()),
             scene: plan.scene.get(lang).to_owned(),
             next: (last.map_or(0, |last| last + 1)..suggestions.len()).find(is_due),
+            starter: self.starter(any(run), &suggestions),
+            awaited: self.agenda.awaited(&self.setup),
             suggestions,
             sides: [0, 1].map(|side| plan.safeguard.labels[side].get(lang).to_owned()),
             side: self.side as usize,
@@ -119,9 +127,19 @@ impl Player {
         }
     }
 
+    fn starter(&self, run: &AnyRun, views: &[SuggestionView]) -> Option<usize> {
+        let is_idle = run.next_at().is_none() && !self.acts.are_as_suggested();
+        let asks = |place: &usize| {
+            let suggestion = &self.setup.plan().suggestions[*place];
+            let first = suggestion.moves.inputs.first().and_then(|it| self.setup.playground.input(it.1, &run.state));
+            !suggestion.is_optional && matches!(first, Some(Input::Request(..)))
+        };
+        (0..views.len()).filter(|it| is_idle && views[*it].is_possible).filter(asks).min_by_key(|it| views[*it].is_done)
+    }
+
     fn suggestion(&self, run: &dyn Session, place: usize, lang: Lang) -> SuggestionView {
         let suggestion = &self.setup.plan().suggestions[place];
-        let waits = self.agenda.armed == Some(place) || self.queued().any(|it| it == place);
+        let waits = self.agenda.armed == Some(place);
         let is_done = waits || self.acts.presses.iter().any(|it| it.suggestion == place);
         let is_accepted = |(_, offer): &(Micros, usize)| {
             let input = self.setup.playground.input(*offer, &any(run).state);
@@ -130,6 +148,7 @@ impl Player {
         SuggestionView {
             label: suggestion.label.get(lang).to_owned(),
             is_done,
+            starts_over: suggestion.starts_over,
             is_possible: match self.is_busy(run) {
                 // A double click does not press twice.
                 _ if waits || is_done && self.will_rest => false,
