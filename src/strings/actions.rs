@@ -121,8 +121,8 @@ tables! {
     violation_stop: "Stop when a property breaks", "性质被违反时暂停";
     rule_is_built: "Runs with a rule from the tab “Build”", "采用“搭规则”一栏中选出的规则";
     variant_is_broken: "Broken on purpose: {0}", "故意出错：{0}";
-    nothing_interesting: "Nothing important will happen by itself. Send a client request, or crash a node.",
-        "接下来不会自行发生重要的事。请让客户端发请求，或让节点宕机。";
+    nothing_interesting: "Nothing important will happen by itself. Send a request, or cause or repair a fault.",
+        "不会自行发生重要的事。请发一个请求，或者制造、修复一个故障。";
     story_waiting: "The run has not reached this yet.", "运行还没有走到这里。";
     predict: "What happens next?", "接下来会发生什么？";
     predict_note: "The answer comes from running a copy of this system ahead.",

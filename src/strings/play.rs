@@ -28,6 +28,7 @@ tables! {
         "这次运行由你做主。按下节点、链路或消息，再选择要对它做什么。页面会把这次运行与一份没有这个操作的副本作比较，告诉你随后发生了什么。";
     followed: "What followed", "随后发生的事";
     after: "Then: {0}", "随后：{0}";
+    now: "Now:", "现在：";
     at_once: "at once", "立即";
     go_to: "Go to this moment", "回到这一刻";
     idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";

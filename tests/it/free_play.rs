@@ -90,10 +90,9 @@ fn a_crashed_leader_is_followed_by_an_election_and_only_once_that_has_happened()
     assert_eq!((early.title.as_str(), early.consequences.len()), ("You crashed S5", 1));
     assert!(early.next_at.is_some() && early.ending.is_none(), "more is to come: {early:?}");
     let report = told_after(&mut *run, 600);
-    assert_says(
-        &sentences(&report),
-        &["No running server leads", "starts an election for term 2", "becomes leader of term 2"],
-    );
+    assert_says(&sentences(&early), &["No running server leads"]);
+    assert_says(&sentences(&report), &["starts an election for term 2", "becomes leader of term 2"]);
+    assert_says(&report.conclusion.unwrap(), &["S2 leads and reaches 4 of 5"]);
     assert_eq!(report.ending, None);
 }
 

@@ -17,6 +17,7 @@ mod cli_serve;
 mod code;
 mod common;
 mod compare;
+mod conclusions;
 mod diagrams;
 mod disks;
 mod docs;

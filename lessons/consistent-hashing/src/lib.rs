@@ -6,6 +6,7 @@
 mod backdrop;
 mod census;
 mod chart;
+mod conclusion;
 pub mod experiments;
 mod idea;
 mod outlook;

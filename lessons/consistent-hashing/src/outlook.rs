@@ -19,7 +19,7 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
 }
 
 /// Whether both nodes run, and hear each other.
-fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
+pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
     let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
     runs(a) && runs(b) && kit::reach(world, a, [b].into_iter()) == 1
 }

@@ -10,6 +10,7 @@ use super::idea::is_idea;
 use super::properties::{committed, ring_now};
 use super::view::FOLLOWED;
 use super::{Ch, HashingLesson, experiments, outlook, tasks};
+use crate::protocol::placement::Scheme;
 use crate::protocol::{Key, Message, Node, Note, Op, Request, View, node_label};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
@@ -17,7 +18,7 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
-use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Aftermath, Lesson, Outlook, Params, Prediction, Seen, Teaching};
 use kit::{ask, noted};
 
 type Script = kit::session::story::Script<Ch>;
@@ -30,6 +31,9 @@ impl Teaching for HashingLesson {
     kit::teaching!([idea, system, virtual_nodes], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+        Some(crate::conclusion::conclusion(aftermath, lang))
+    }
     fn outlook(world: &World<Ch>, lang: Lang) -> Option<Outlook> {
         Some(Outlook::new(None, outlook::sentence(world, lang)))
     }
@@ -207,6 +211,9 @@ fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
 fn unsettled(world: &World<Ch>, lang: Lang) -> Option<Outcome> {
     Some(Outcome::neutral(match Change::of(world) {
         None => say!(lang, "the router knows no nodes", "路由器不知道任何节点"),
+        Some(change) if change.real && world.protocol().scheme_used() != Scheme::Ring => {
+            say!(lang, "the new placement still waits for its keys", "新的分配仍在等待键迁移完成")
+        }
         Some(change) if change.real => say!(lang, "the new ring still waits for its keys", "新的环仍在等待键迁移完成"),
         Some(_) => return None,
     }))

@@ -8,12 +8,12 @@ use engine::sim::{NodeId, World};
 use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
-fn acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
+pub fn acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
     paxos.acceptors().filter(|id| is(*id)).count()
 }
 
 /// How many acceptors each phase needs, also in a broken variant.
-fn quorums(paxos: &Paxos) -> (usize, usize) {
+pub fn quorums(paxos: &Paxos) -> (usize, usize) {
     let is_one_enough = paxos.variants.has(Variant::OnePromiseEnough);
     let promises = if is_one_enough { 1 } else { paxos.quorums.phase_1 };
     (promises.into(), paxos.phase_2_quorum().into())

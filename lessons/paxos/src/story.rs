@@ -12,7 +12,7 @@ use engine::sim::{NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
-use kit::session::{Outlook, Seen, SeenMessage, Teaching};
+use kit::session::{Aftermath, Outlook, Seen, SeenMessage, Teaching};
 use kit::{noted, register, told};
 
 type Script = kit::session::story::Script<Paxos>;
@@ -24,6 +24,9 @@ impl Teaching for PaxosLesson {
     const SAFE_TASKS: &'static [&'static str] = &["overruled"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+        Some(crate::conclusion::conclusion(aftermath, lang))
+    }
     fn outlook(world: &World<Paxos>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

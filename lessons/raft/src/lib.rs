@@ -4,6 +4,7 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod asked;
+mod conclusion;
 mod experiments;
 mod outlook;
 pub mod properties;

@@ -36,14 +36,14 @@ fn runs(world: &World<Raft>, id: NodeId) -> bool {
 }
 
 /// Unlike [`kit::reach`], this counts no paused node, and no link that loses every message.
-fn answers(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
+pub fn answers(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
     let network = world.network();
     let is_open = |from, to| network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < 1_000_000;
     runs(world, other) && is_open(id, other) && is_open(other, id)
 }
 
 /// The server that reaches most among those that run and are such, a majority first.
-fn best(world: &World<Raft>, is_such: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
+pub fn best(world: &World<Raft>, is_such: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
     let servers = world.protocol().server_ids().filter(|id| runs(world, *id) && is_such(*id));
     let reaches = servers.map(|id| (id, Reach::of(world, id)));
     reaches.max_by_key(|(id, reach)| (reach.is_majority(), world.player(0) == Some(*id), reach.near))

@@ -16,7 +16,7 @@ use engine::i18n::Lang;
 use engine::sim::{NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Teaching};
+use kit::session::{Aftermath, Outlook, Teaching};
 
 type Script = kit::session::story::Script<Raft>;
 type Card = kit::session::story::Card<Raft>;
@@ -26,6 +26,9 @@ impl Teaching for RaftLesson {
     const SAFE_TASKS: &'static [&'static str] = &["lost-entry"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+        Some(crate::conclusion::conclusion(aftermath, lang))
+    }
     fn outlook(world: &World<Raft>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -5,6 +5,7 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod byzantine;
+mod conclusion;
 mod experiments;
 mod lies;
 mod majority;

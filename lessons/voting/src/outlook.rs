@@ -33,7 +33,7 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
 }
 
 /// How many answers a voter needs at least.
-fn needed(it: &Majority) -> usize {
+pub fn needed(it: &Majority) -> usize {
     match it.variants.has(majority::Variant::OfThoseThatCame) {
         true => 1,
         false => it.threshold().into(),

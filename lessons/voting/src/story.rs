@@ -16,7 +16,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::each_asks;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Teaching};
+use kit::session::{Aftermath, Outlook, Teaching};
 
 type Script = kit::session::story::Script<Voting>;
 type Card = kit::session::story::Card<Voting>;
@@ -25,6 +25,9 @@ impl Teaching for VotingLesson {
     kit::teaching!([majority, quorums, generals, three_generals], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+        Some(crate::conclusion::conclusion(aftermath, lang))
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -1,4 +1,5 @@
-//! The account of an act: what the reader did, and up to three consequences. Part of the chunk `actions`.
+//! The account of an act: what the reader did, up to three consequences, and how things stand now. Part of the chunk
+//! `actions`.
 
 use crate::i18n::fill;
 use crate::session::short;
@@ -43,6 +44,9 @@ pub fn Account(props: &Props) -> Html {
                     <li class="caused__ending">{ words }{ " " }{ skip.clone().or_else(|| props.request.clone()) }</li>
                 }
             </ol>
+            if let Some(words) = &report.conclusion {
+                <p class="caused__now" data-role="conclusion"><strong>{ strings.now }</strong>{ " " }{ words }</p>
+            }
             if report.ending.is_none() && skip.is_some() { <p class="caused__ending caused__more">{ skip }</p> }
         </section>
     }

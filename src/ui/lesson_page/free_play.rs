@@ -430,5 +430,5 @@ fn news(report: &Report, before: Option<&Report>, lang: Lang) -> String {
     let title = (!report.title.is_empty() && (is_new || report.consequences.len() < 2))
         .then(|| report.title.clone() + lang.pick(".", "。"));
     let all = title.as_deref().into_iter().chain(told).chain(report.ending.as_deref());
-    all.chain(report.request.as_deref()).collect::<Vec<_>>().join(" ")
+    all.chain(report.conclusion.as_deref()).chain(report.request.as_deref()).collect::<Vec<_>>().join(" ")
 }

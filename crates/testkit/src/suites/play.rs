@@ -237,7 +237,7 @@ fn assert_told(runs: &Runs, [en, zh]: &[Report; 2], name: &str) {
 
 fn in_words(report: &Report) -> String {
     let told = report.consequences.iter().map(|told| format!("  +{} {}\n", told.at - report.at, told.sentence));
-    let unchanged = report.ending.iter().map(|words| format!("  {words}\n"));
+    let unchanged = report.ending.iter().chain(&report.conclusion).map(|words| format!("  {words}\n"));
     format!("{}\n{}", report.title, told.chain(unchanged).collect::<String>())
 }
 

@@ -1,5 +1,6 @@
 //! What a lesson declares: its traits, parameters, story, tasks and experiments.
 
+pub(super) mod aftermath;
 pub(super) mod declarations;
 pub mod experiment;
 pub(super) mod logs;

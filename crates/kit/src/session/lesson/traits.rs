@@ -1,6 +1,7 @@
 //! The five traits that a lesson implements: its set-up, picture, wording, claims and teaching. A lesson is a type
 //! without a value; each trait is implemented in one file of its folder.
 
+use super::aftermath::Aftermath;
 use super::declarations::{
     About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Outlook, Place, Prediction,
     ReadStatedTask, Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
@@ -422,6 +423,13 @@ pub trait Teaching: Lesson {
     /// writes can commit." Free play tells it when an act changes it, and to explain why an act changed nothing.
     fn outlook(world: &World<Self::P>, lang: Lang) -> Option<Outlook> {
         let _ = (world, lang);
+        None
+    }
+
+    /// Why the system has survived the learner's last fault, or what it waits for: "4 other acceptors promised, and 3 are
+    /// enough." It ends the account of free play, and must be true of the present. It is not asked after a violation.
+    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+        let _ = (aftermath, lang);
         None
     }
 

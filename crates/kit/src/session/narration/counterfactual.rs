@@ -85,6 +85,11 @@ impl Counterfactual {
         }
     }
 
+    /// The lesson's outlook right after the act, if the act changed it.
+    pub fn outlook(&self, lang: Lang) -> Option<&str> {
+        Some(&self.outlook[usize::from(lang == Lang::Zh)].as_ref()?.sentence)
+    }
+
     pub fn act(&self) -> Gesture<'_> {
         Gesture(&self.script[self.place.clone()])
     }
@@ -299,8 +304,8 @@ impl Counterfactual {
         }
     }
 
-    /// What to say in place of consequences, while there are none.
-    pub fn ending(&self, run: &dyn Session, lang: Lang) -> Option<String> {
+    /// What to say in place of consequences, while there are none. If it `is_last`, the outlook gives the reason.
+    pub fn ending(&self, run: &dyn Session, is_last: bool, lang: Lang) -> Option<String> {
         let (compared, known) = (self.compared?, self.known_until(run));
         if self.told.iter().any(|finding| finding.at > known) {
             return Some(say!(lang, "What follows from it shows as the run plays on.", "继续运行，就会看到它的后果。"));
@@ -323,7 +328,7 @@ impl Counterfactual {
             }
             false => say!(lang, "{what} so far{but}.", "到目前为止{what}{but}。"),
         };
-        if let (None, Some(outlook)) = (&self.outlook[0], AnyRun::of(run)?.state.world.outlook(lang)) {
+        if is_last && let (None, Some(outlook)) = (&self.outlook[0], AnyRun::of(run)?.state.world.outlook(lang)) {
             words = words + lang.pick(" ", "") + &outlook.sentence;
         }
         Some(words)

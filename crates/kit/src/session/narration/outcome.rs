@@ -1,14 +1,29 @@
-//! How things ended for the clients. This is read from the run alone, and compared with nothing.
+//! How things stand for the clients, and why. This is read from the run alone, and compared with nothing.
 
+use super::act::Gesture;
 use super::sentences::spaced;
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::run::any_run::AnyRun;
+use crate::session::world::trace::Plain;
 use engine::i18n::{Lang, say};
+use engine::sim::LossReason;
 
 /// It is asked in every frame, so it looks at so many records, the latest ...
 const RECORDS_MAX: u32 = 50_000;
 /// ... and at so many requests.
 const REQUESTS_MAX: usize = 16;
+/// A lesson draws its conclusion from so many records, the latest.
+const AFTERMATH_MAX: u32 = 4_000;
+
+/// The lesson's reason why the system has survived a fault, or what it waits for.
+pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<String> {
+    let (trace, here) = (run.trace(), run.state.at.records);
+    let first = run.first_record(fault.step(), fault.at()).filter(|_| run.state.at.violations == 0)?.id.0;
+    let first = first.max(here.saturating_sub(AFTERMATH_MAX));
+    let mut own = trace.range(first, here).take_while(|record| record.step == fault.step());
+    let loss = own.find(|record| matches!(record.what, Plain::Ended { lost: Some((_, LossReason::Dropped)), .. }));
+    run.state.world.conclusion(trace, (first, here), loss.and_then(|it| it.cause), lang).map(|words| spaced(&words))
+}
 
 /// The last request to end since this step, of those that began since then if any did. One that waits is told instead if
 /// none has ended, or if it has waited for longer than the system takes to recover.

@@ -3,7 +3,7 @@
 
 use super::act::{Gesture, acts};
 use super::counterfactual::{CONSEQUENCES_MAX, Counterfactual};
-use super::outcome::latest_request;
+use super::outcome::{conclusion, latest_request};
 use super::sentences::{Voice, spaced};
 use super::title::flag;
 use crate::board::{Flag, FlagKind};
@@ -52,6 +52,8 @@ pub struct Report {
     pub consequences: Vec<Consequence>,
     /// While there are no consequences: says that the act has made no difference, or that they are to come.
     pub ending: Option<String>,
+    /// How things stand now, and why, unless the sentences before it say that.
+    pub conclusion: Option<String>,
     /// How the clients' latest request since the last act has ended, or that it has not.
     pub request: Option<String>,
     /// When the next consequence comes, unless the reader acts first.
@@ -106,7 +108,10 @@ impl Narration {
         let title = |act: Gesture| last.title(act, own_from, lang);
         let all = || acts(&last.script).take_while(|act| act.step() >= first_step);
         let other = all().find(|other| *other != act);
-        let consequences = self.consequences(known, lang);
+        let mut consequences = self.consequences(known, lang);
+        let fault = all().find(|act| act.first().is_fault());
+        let conclusion =
+            AnyRun::of(run).and_then(|run| conclude(run, fault?, main.outlook(lang), &mut consequences, lang));
         let coming = [main, last].into_iter();
         let coming = coming.filter_map(|it| Some((it.next_at(known)?, it)));
         let (next_at, next) = coming.min_by_key(|(at, _)| *at).unzip();
@@ -119,7 +124,11 @@ impl Narration {
             earlier: other.filter(|_| self.fault.is_none()).map(title),
             later: other.filter(|_| self.fault.is_some()).map(title),
             next_at,
-            ending: consequences.is_empty().then(|| next.unwrap_or(last).ending(run, lang)).flatten(),
+            ending: consequences
+                .is_empty()
+                .then(|| next.unwrap_or(last).ending(run, conclusion.is_none(), lang))
+                .flatten(),
+            conclusion,
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
             touched: [act].into_iter().chain(other).flat_map(|act| last.struck(act)).collect(),
             flags: flags(all(), &consequences, lang),
@@ -151,6 +160,30 @@ impl Narration {
         }
         all
     }
+}
+
+/// The last sentence of an account. It replaces the `outlook` at the act, if the account would be too long with both, or
+/// would say one thing twice.
+fn conclude(
+    run: &AnyRun,
+    fault: Gesture,
+    outlook: Option<&str>,
+    told: &mut Vec<Consequence>,
+    lang: Lang,
+) -> Option<String> {
+    let place = told.iter().position(|it| Some(&*it.sentence) == outlook);
+    let is_outlook_last = place.is_some_and(|place| place + 1 == told.len());
+    let present = || Some(run.state.world.outlook(lang).filter(|_| is_outlook_last)?.sentence);
+    let words = conclusion(run, fault, lang).or_else(present)?;
+    let outlook = outlook.map(spaced);
+    if is_outlook_last && outlook == Some(spaced(&words)) {
+        return None;
+    }
+    let is_repeated = told.len() > 1 && outlook.is_some_and(|outlook| words.contains(&outlook));
+    if let Some(place) = place.filter(|_| is_repeated || told.len() == CONSEQUENCES_MAX) {
+        told.remove(place);
+    }
+    Some(words)
 }
 
 impl Report {

@@ -5,6 +5,7 @@ use super::playground::{AnyPlayground, TypedPlayground};
 use super::trace::Trace;
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
+use crate::session::lesson::aftermath::Aftermath;
 use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, Outlook, RequestChoice};
 use crate::session::lesson::logs::LogWords;
 use crate::session::lesson::params::Params;
@@ -77,6 +78,14 @@ pub(crate) trait WorldView {
     fn shortest_way(&self) -> Option<Micros>;
     fn is_background(&self, message: MessageId) -> bool;
     fn outlook(&self, lang: Lang) -> Option<Outlook>;
+    /// The lesson's conclusion from these records, given the record that sent a message which was dropped.
+    fn conclusion(
+        &self,
+        trace: &dyn Trace,
+        records: (u32, u32),
+        dropped: Option<RecordId>,
+        lang: Lang,
+    ) -> Option<String>;
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>>;
     fn promises(&self) -> &'static [Promise];
     /// The words of the table of logs, and whether it is open at first.
@@ -186,6 +195,21 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn outlook(&self, lang: Lang) -> Option<Outlook> {
         L::outlook(&self.world, lang)
+    }
+
+    fn conclusion(
+        &self,
+        trace: &dyn Trace,
+        (from, until): (u32, u32),
+        dropped: Option<RecordId>,
+        lang: Lang,
+    ) -> Option<String> {
+        let trace = &trace.typed::<L>().0;
+        let dropped = dropped.and_then(|sent| match &trace.get(sent)?.what {
+            What::Sent { from, to, payload, .. } => Some((*from, *to, &**payload)),
+            _ => None,
+        });
+        L::conclusion(&Aftermath { world: &self.world, records: trace.range(from, until).collect(), dropped }, lang)
     }
 
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>> {

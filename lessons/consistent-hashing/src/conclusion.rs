@@ -1,0 +1,72 @@
+//! Why the keys have survived a fault, or what the router waits for.
+
+use crate::Ch;
+use crate::outlook::{has, sentence, talk};
+use crate::protocol::{Message, Node, Note};
+use engine::i18n::{Lang, say};
+use engine::sim::{NodeId, World};
+use kit::session::Aftermath;
+
+pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> String {
+    let world = aftermath.world;
+    stuck(world, lang).unwrap_or_else(|| {
+        let reason = membership(aftermath, lang).or_else(|| after_drop(aftermath, lang));
+        reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &sentence(world, lang)
+    })
+}
+
+/// A key that the next ring needs, and that only nodes out of reach have.
+fn stuck(world: &World<Ch>, lang: Lang) -> Option<String> {
+    let config = world.protocol();
+    let keeper = &world.slot(config.keeper())?.disk;
+    keeper.pending.as_ref()?.view.members.nodes.iter().find_map(|id| {
+        let Node::Storage(storage) = world.node(*id)? else { return None };
+        let is_beyond_reach = |key: &&_| !keeper.view.replicas(**key).iter().any(|it| talk(world, *id, *it));
+        let key = *storage.fetch.as_ref()?.missing.iter().find(is_beyond_reach)?;
+        let owner = keeper.view.owner(key)?;
+        let what = if has(world, owner, key) { lang.pick("has", "存有") } else { lang.pick("owns", "负责") };
+        Some(say!(
+            lang,
+            "S{id} must take over {key}, but reaches no node that {what} it. The change waits until S{owner} is back.",
+            "S{id} 要接管 {key}，却联系不到{what}它的节点。变更要等 S{owner} 恢复才能完成。"
+        ))
+    })
+}
+
+/// What has become of the node that the router last gave up, or heard again.
+fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
+    let keeper = &aftermath.world.slot(aftermath.world.protocol().keeper())?.disk;
+    let is_member = |id: &NodeId| keeper.view.contains(*id);
+    Some(match aftermath.notes().rfind(|(_, note)| matches!(note, Note::Suspects(_) | Note::Returns(_)))?.1 {
+        Note::Returns(id) if is_member(id) => {
+            say!(lang, "S{id} answers again, and is a member.", "S{id} 恢复了应答，现在是成员。")
+        }
+        Note::Suspects(id) if !is_member(id) => {
+            say!(lang, "S{id} was silent, so other nodes own its keys.", "S{id} 没有应答，它的键改归其他节点。")
+        }
+        _ => return None,
+    })
+}
+
+/// The rule that makes up for a dropped message.
+fn after_drop(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
+    Some(match aftermath.dropped?.2 {
+        Message::Ping | Message::Pong(..) => say!(
+            lang,
+            "R1 gives a node up only after {} pings in a row without an answer.",
+            "连续 {} 次探测都没有应答，R1 才会放弃一个节点。",
+            aftermath.world.protocol().silent_max
+        ),
+        Message::Prepare { .. } | Message::Prepared(_) | Message::Ring(_) => {
+            say!(
+                lang,
+                "R1 repeats a change until every member has confirmed it.",
+                "R1 会重发变更，直到每个成员都确认。"
+            )
+        }
+        Message::Fetch { .. } | Message::Transfer(..) => {
+            say!(lang, "A node asks for its keys again until it has them.", "节点会反复索取它的键，直到拿到为止。")
+        }
+        _ => say!(lang, "A request that gets no answer is sent again.", "得不到答复的请求会被重发。"),
+    })
+}

@@ -1,0 +1,68 @@
+//! Why a ballot has survived a fault, or what it waits for.
+
+use crate::outlook::{acceptors, outlook, quorums};
+use crate::protocol::{Message, Mode, Paxos, Phase, Vote};
+use crate::story::chosen;
+use crate::view::{name, value_words};
+use engine::i18n::{Lang, say};
+use engine::sim::{NodeId, World};
+use kit::session::Aftermath;
+use kit::{is_awake, talks};
+
+pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
+    let world = aftermath.world;
+    let choice = chosen(world).map(|vote| why_chosen(aftermath, vote, lang));
+    match (world.protocol().mode, choice, trying(world, lang)) {
+        (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence,
+        (_, Some(choice), Some((trying, false))) => choice + " " + &trying,
+        (_, Some(words), _) | (_, None, Some((words, _))) => words,
+    }
+}
+
+fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
+    let (paxos, disk) = (aftermath.world.protocol(), |id: NodeId| &aftermath.world.slots()[id.index()].disk);
+    let (value, (promises, votes)) = (value_words(vote.decree, lang), quorums(paxos));
+    if let Some((_, silent, Message::Prepare { ballot, .. }) | (silent, _, Message::Promise { ballot, .. })) =
+        aftermath.dropped
+    {
+        // A vote raises a promise too, so those who voted in this ballot are bound by it.
+        let others = acceptors(paxos, &|id| id != silent && disk(id).promised == *ballot);
+        if *ballot == vote.ballot && others >= promises {
+            return say!(
+                lang,
+                "{others} other acceptors promised, and {promises} are enough. So {value} is chosen.",
+                "另有 {others} 个接受者作出了承诺，而 {promises} 个就够，所以{value} 已被选定。"
+            );
+        }
+    }
+    let (count, all) = (acceptors(paxos, &|id| disk(id).votes.get(&1) == Some(&vote)), paxos.acceptors().count());
+    say!(
+        lang,
+        "{count} of {all} acceptors voted for {value}, and {votes} are enough, so it is chosen.",
+        "{all} 个接受者中有 {count} 个接受了{value}，而 {votes} 个就够，所以它已被选定。"
+    )
+}
+
+/// What a proposer that has not finished waits for, and whether it reaches enough acceptors. One that does comes first.
+fn trying(world: &World<Paxos>, lang: Lang) -> Option<(String, bool)> {
+    let (paxos, machine) = (world.protocol(), |id| world.node(id)?.machine());
+    let is_trying =
+        |id: &NodeId| is_awake(world, *id) && machine(*id).is_some_and(|it| it.proposer.phase != Phase::Idle);
+    let reaches =
+        paxos.proposers().filter(is_trying).map(|id| (acceptors(paxos, &|other| talks(world, id, other)), id));
+    let ((reach, id), (promises, votes)) = (reaches.max()?, quorums(paxos));
+    let (who, need) = (name(paxos, id), promises.max(votes));
+    let words = match reach >= need {
+        true => say!(
+            lang,
+            "{who} is still trying. It reaches {reach} acceptors, and needs answers from {need}.",
+            "{who} 仍在尝试。它能联系上 {reach} 个接受者，需要其中 {need} 个答复。"
+        ),
+        false => say!(
+            lang,
+            "{who} needs {need} acceptors but reaches {reach}, so it must wait for more to come back.",
+            "{who} 需要 {need} 个接受者，却只能联系上 {reach} 个，只好等更多接受者恢复。"
+        ),
+    };
+    Some((words, reach >= need))
+}

@@ -1,0 +1,60 @@
+//! Why a request has survived a fault, or what it waits for.
+
+use crate::outlook::{outlook, runs};
+use crate::protocol::{BACKUP, FIRST_CLIENT, Node, Note, Reply, Retry};
+use engine::i18n::Lang;
+use engine::sim::What;
+use kit::session::Aftermath;
+
+pub fn conclusion(aftermath: &Aftermath<Retry>, lang: Lang) -> String {
+    let fate = fate(aftermath, lang).filter(|_| aftermath.world.protocol().clients == 1);
+    fate.map_or_else(|| outlook(aftermath.world, lang).sentence, str::to_owned)
+}
+
+/// What has become of the only client's latest request that met trouble.
+fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
+    let world = aftermath.world;
+    if runs(world, BACKUP) && !world.slot(BACKUP)?.disk.kept.is_empty() {
+        return Some(lang.pick(
+            "The backup holds the payment, and keeps sending it until the service answers.",
+            "备用节点保存着这笔付款，会不断转交，直到服务答复。",
+        ));
+    }
+    let (mut has_retried, mut is_known, mut fate) = (false, false, None);
+    for record in &aftermath.records {
+        match &record.what {
+            What::Noted { note: Note::WillRetry { .. }, .. } => has_retried = true,
+            What::Noted { note: Note::KnownKey { .. }, .. } => is_known = true,
+            What::Noted { note: Note::Settled { .. }, .. } => {
+                fate = Some(lang.pick(
+                    "The payment is charged, because the backup kept it until the service answered.",
+                    "付款已完成，因为备用节点一直保存着它，直到服务答复。",
+                ));
+            }
+            What::Replied { reply, .. } => {
+                fate = match reply {
+                    Some(Reply::Paid { .. }) if has_retried && is_known => Some(lang.pick(
+                        "The client asked again, and the key kept the service from charging twice.",
+                        "客户端重发了请求，幂等键使服务没有重复扣款。",
+                    )),
+                    Some(Reply::Paid { .. }) if has_retried => Some(lang.pick(
+                        "The payment succeeded, because the client asked again.",
+                        "付款成功了，因为客户端重发了请求。",
+                    )),
+                    Some(Reply::Paid { .. }) => fate,
+                    _ => None,
+                };
+                (has_retried, is_known) = (false, false);
+            }
+            _ => {}
+        }
+    }
+    let waits = matches!(world.node(FIRST_CLIENT)?, Node::Client(client) if !client.ops.is_empty());
+    let is_unaware = waits && aftermath.dropped.is_some();
+    fate.or(is_unaware.then(|| {
+        lang.pick(
+            "The client has no answer yet. Only a timeout tells it of a loss.",
+            "客户端还没有得到答复。它只能靠超时发现丢失。",
+        )
+    }))
+}

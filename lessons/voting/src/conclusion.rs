@@ -1,0 +1,55 @@
+//! Why a vote has survived a fault, or what it lacked.
+
+use crate::Mode;
+use crate::outlook::{needed, outlook};
+use crate::protocol::Voting;
+use crate::protocol::majority::{Majority, Note};
+use engine::i18n::{Lang, say};
+use engine::sim::{Input, What};
+use kit::session::Aftermath;
+
+pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> String {
+    let of_vote = match aftermath.world.protocol() {
+        Voting::Majority(it) if it.voters == 1 => latest_vote(it, aftermath, lang),
+        _ => None,
+    };
+    of_vote.unwrap_or_else(|| outlook(aftermath.world, lang).sentence)
+}
+
+/// The reason for the client's latest result, unless something has been repaired since.
+fn latest_vote(it: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<String> {
+    let (need, all) = (needed(it), it.modules);
+    let (mut vote, mut ending) = (None, None);
+    for record in &aftermath.records {
+        match &record.what {
+            What::Input { input, .. } if !matches!(**input, Input::Request(..)) => ending = None,
+            What::Noted { note, .. } => match Majority::note_of(note) {
+                Some(note @ (Note::Voted { .. } | Note::NoMajority { .. } | Note::VoterFailed { .. })) => {
+                    vote = Some(note)
+                }
+                Some(Note::Used { right, .. }) => ending = Some((vote.take(), Some(*right))),
+                _ => {}
+            },
+            What::Replied { reply: None, .. } => ending = Some((vote.take(), None)),
+            _ => {}
+        }
+    }
+    Some(match ending? {
+        (Some(Note::Voted { votes, .. }), Some(true)) => say!(
+            lang,
+            "The result is right: the voter got it from {votes} of {all} modules, which is all that it needs.",
+            "结果正确：{all} 个模块中有 {votes} 个把它送到了表决器，这就够了。"
+        ),
+        (Some(Note::NoMajority { .. }), Some(_)) => say!(
+            lang,
+            "There is no result, because the voter did not get {need} equal answers in time.",
+            "没有结果，因为表决器没能及时收到 {need} 个相同的答案。"
+        ),
+        (_, None) => say!(
+            lang,
+            "There is no result: nothing came from the only voter in time, and nothing is sent twice.",
+            "没有结果：唯一的表决器没有及时送来消息，而消息都不会重发。"
+        ),
+        _ => return None,
+    })
+}

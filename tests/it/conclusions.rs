@@ -1,0 +1,86 @@
+//! The last sentence of an account: after a crash, a drop, a partition and its heal, in five lessons' playgrounds.
+
+use crate::free_play::{act, assert_says, strike, told_after};
+use netsplit::lessons;
+use netsplit::sim::MessageFault;
+use testkit::suites::playground::Trial;
+
+/// Each row has acts, the words of a message to drop, the milliseconds that pass, and what the account then ends with.
+/// A row that heals goes on from the one before it.
+fn assert_concludes(lesson: &str, rows: &[(&str, &str, u64, &str)]) {
+    let start = || Trial::new(lessons::find(lesson).unwrap().opening, 0).run;
+    let mut run = start();
+    for (acts, dropped, ms, expected) in rows {
+        if !acts.starts_with("heal") {
+            run = start();
+        }
+        if !acts.is_empty() {
+            act(&mut *run, acts);
+        }
+        if !dropped.is_empty() {
+            strike(&mut *run, dropped, MessageFault::Drop);
+        }
+        let mut report = told_after(&mut *run, *ms);
+        assert_says(&report.conclusion.or(report.consequences.pop().map(|it| it.sentence)).unwrap(), &[expected]);
+    }
+}
+
+#[test]
+#[rustfmt::skip]
+fn retry() {
+    assert_concludes("retry", &[
+        ("crash S; request C1 pay 5", "", 5_000, "The backup holds the payment"),
+        ("request C1 pay 5", "pay 5", 1, "no answer yet"),
+        ("request C1 pay 5", "pay 5", 2_000, "succeeded, because the client asked again"),
+        ("request C1 pay 5", "receipt", 2_000, "the key kept the service from charging twice"),
+        ("partition S | B,L,C1; request C1 pay 5", "", 5_000, "until the service answers"),
+        ("heal all", "", 5_000, "charged, because the backup kept it"),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn voting() {
+    assert_concludes("voting", &[
+        ("crash M2; request C compute 7", "", 500, "from 2 of 3 modules"),
+        ("request C compute 7", "M1", 500, "from 2 of 3 modules"),
+        ("crash V; request C compute 7", "", 2_000, "nothing came from the only voter"),
+        ("partition M1,M2 | M3,V,C; request C compute 7", "", 500, "did not get 2 equal answers"),
+        ("heal all", "", 500, "the client can get the right result"),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn paxos() {
+    assert_concludes("paxos", &[
+        ("crash A1; request P1 propose 1", "", 200, "4 of 5 acceptors voted for value 1, and 3 are enough"),
+        ("request P1 propose 1", "A1", 200, "4 other acceptors promised, and 3 are enough"),
+        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors but reaches 2"),
+        ("heal all", "", 3_000, "5 of 5 acceptors voted for value 1"),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn raft() {
+    assert_concludes("raft", &[
+        ("crash S1", "", 1_000, "S4 leads and reaches 4 of 5 servers. 3 are enough"),
+        ("crash S1; crash S2; crash S3", "", 1_000, "No candidate reaches a majority"),
+        ("", "heartbeat", 1, "waits for the next heartbeat"),
+        ("", "heartbeat", 200, "S1 still leads, because its next message reached"),
+        ("partition S1 | S2,S3,S4,S5,C1", "", 1_000, "S1 has not heard of the new term"),
+        ("heal all", "", 1_000, "reaches 5 of 5 servers"),
+    ]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn consistent_hashing() {
+    assert_concludes("consistent-hashing", &[
+        ("crash S3", "", 6_000, "waits until S3 is back"),
+        ("", "ping", 2_000, "pings in a row"),
+        ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
+        ("heal all", "", 3_000, "S3 answers again, and is a member. 6 of 6 stored keys can be read"),
+    ]);
+}
