@@ -27,7 +27,7 @@ use crate::ui::model::run::RunCell;
 use crate::ui::model::stage_tool::StageTool;
 use crate::ui::site::shell::Shell;
 use crate::ui::stage::Stage;
-use crate::ui::stage::violation_card::violation_card;
+use crate::ui::stage::violation_card::{solved_card, violation_card};
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::notices::notices;
@@ -172,6 +172,10 @@ impl LessonPage {
 
     fn violation(&self) -> Option<Html> {
         let violation = self.data.violation.as_ref()?;
+        let step = self.data.status.as_ref()?.step;
+        if self.modes.tab() == TASKS_TAB && self.data.tasks.iter().any(|task| task.solved == Some(step)) {
+            return Some(solved_card(self.lang(), violation, &self.links.act));
+        }
         Some(violation_card(self.prefs.strings(), violation, &self.links.act))
     }
 

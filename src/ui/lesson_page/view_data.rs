@@ -2,7 +2,7 @@
 
 use super::actions_chunk::ACTIONS_SLOT;
 use super::free_play::mark_delays;
-use super::{LessonPage, Mode, Words};
+use super::{LessonPage, Mode, Open, Words};
 use crate::checks::Verdict;
 use crate::session::{
     BranchInfo, Drive, EventKind, PredictionView, PropertyView, RequestChoice, Session, Status, StoryView, TaskView,
@@ -190,6 +190,10 @@ impl LessonPage {
             // Without a card too, a phone leaves out the nodes that take no part.
             staging.card.get_or_insert_default();
         }
+        // The tray lists all nodes, and a partition needs them.
+        staging.is_opening = self.modes.shown().mode == Mode::Alive
+            && !self.panes.tray
+            && matches!(self.panes.open, None | Some(Open::Menu(_)));
         let is_same = ACTIONS_SLOT.get().is_some_and(|actions| (actions.is_staged)(self, &staging));
         let has_stepped = before.is_none_or(|before| before.step != status.step);
         // Where less motion is wished for, things move when something happens, and only then.
@@ -200,7 +204,7 @@ impl LessonPage {
             }
         }
         if !is_same {
-            let actors = staging.card.as_ref().map(|card| card.actors(&staging.scene));
+            let actors = staging.card.as_ref().map(|card| card.actors(&staging.scene)).or_else(|| staging.introduced());
             if self.free.report.is_none() {
                 keep(&mut self.data.actors, actors.unwrap_or_default());
             }

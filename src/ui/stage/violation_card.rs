@@ -12,6 +12,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 static BROKEN: Text = Text::new("Broken: {0}", "被违反：{0}");
+static SOLVED: Text = Text::new("Task solved. {0}", "任务完成。{0}");
 static OVERDUE: Text = Text::new("Overdue: {0}", "迟迟没有实现：{0}");
 
 /// A property that has just broken.
@@ -67,14 +68,24 @@ impl Violation {
 
 /// A card showing the property that has just broken and the reader's options.
 pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Act>) -> Html {
+    card(strings, violation, false, on)
+}
+
+/// The same for a violation that has solved a task.
+pub(in crate::ui) fn solved_card(lang: Lang, violation: &Violation, on: &Callback<Act>) -> Html {
+    let name = fill(SOLVED.get(lang), &[&violation.name]).into();
+    card(Strings::of(lang), &Violation { name, ..violation.clone() }, true, on)
+}
+
+fn card(strings: &Strings, violation: &Violation, is_solved: bool, on: &Callback<Act>) -> Html {
     let button = |class: &'static str, words: &'static str, act: Act| {
         html! {
             <button type="button" {class} onclick={on.reform(move |_: MouseEvent| act.clone())}>{ words }</button>
         }
     };
     html! {
-        <section class="climax" tabindex="-1" aria-labelledby="climax-name">
-            { icon(Sign::Violated) }
+        <section class={if is_solved { "climax climax--solved" } else { "climax" }} tabindex="-1" aria-labelledby="climax-name">
+            { icon(if is_solved { Sign::Holds } else { Sign::Violated }) }
             <div class="climax__words">
                 <h2 id="climax-name">{ &violation.name }</h2>
                 <p>{ &violation.sentence }</p>

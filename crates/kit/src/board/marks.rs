@@ -68,7 +68,11 @@ impl Marks {
         let mut buttons = Vec::new();
         for remedy in self.remedies.iter().filter(|_| self.remedies.len() <= BUTTONS_MAX) {
             let size = at(f64::max(font.width(remedy.label) + 20.0, TARGET), BUTTON);
-            let Some(place) = Self::place_of(remedy.place, staging, layout).and_then(|wanted| take(room, wanted, size))
+            let on_edge = match remedy.place {
+                RemedyPlace::Node(id) if !layout.seat(id).is_dot() => take_edge(room, layout.seat(id).area, size),
+                _ => None,
+            };
+            let Some(place) = on_edge.or_else(|| take(room, Self::place_of(remedy.place, staging, layout)?, size))
             else {
                 continue;
             };
@@ -104,6 +108,21 @@ impl Marks {
             RemedyPlace::Network => at(layout.size.x / 2.0, layout.size.y / 2.0),
         })
     }
+}
+
+/// A place across the lower or the upper edge of a plate, where a button covers no words and nothing of another node.
+fn take_edge(room: &mut Room, plate: Area, size: Point) -> Option<Point> {
+    let (left, edge) = (plate.at.x - (plate.size.x - size.x) / 2.0, plate.size.y / 2.0 + 5.0);
+    let lefts = || (-1..=((plate.size.x - size.x) / 8.0) as i32 + 1).map(|k| left + 8.0 * f64::from(k));
+    let mut places =
+        [edge, -edge].into_iter().flat_map(|y| lefts().map(move |x| Area { at: at(x, plate.at.y + y), size }));
+    let area = places.find(|area| {
+        room.is_within(*area)
+            && !room.covers_words(*area)
+            && room.taken.iter().all(|it| *it == plate || !it.meets(area))
+    })?;
+    room.taken.push(area);
+    Some(area.at)
 }
 
 fn take(room: &mut Room, wanted: Point, size: Point) -> Option<Point> {

@@ -252,7 +252,7 @@ impl Board {
                 true => seat.aside && is_small,
                 false => seat.aside || !seat.is_dot() && !staging.servers.contains(&node.id),
             };
-            if is_other && is_spare {
+            if is_other && is_spare || staging.introduces_later(node.id) {
                 class += " node--absent";
                 self.room.absent.push(node.id);
             } else {

@@ -40,6 +40,8 @@ pub struct Staging {
     pub is_beside_logs: bool,
     /// Whether the reader has a tool that catches messages.
     pub is_catching: bool,
+    /// Whether this is the lesson's opening, which runs by itself.
+    pub is_opening: bool,
 }
 
 impl Staging {
@@ -65,6 +67,20 @@ impl Staging {
     /// Whether the nodes have only a part of the stage, beside the table of logs or the chart.
     pub fn is_beside_main_picture(&self) -> bool {
         self.is_beside_logs || self.card.as_ref().is_some_and(Card::is_about_chart)
+    }
+
+    /// The nodes that the opening shows, unless it shows all.
+    pub fn introduced(&self) -> Option<Vec<NodeId>> {
+        let shown: Vec<NodeId> =
+            self.scene.nodes.iter().map(|node| node.id).filter(|id| !self.introduces_later(*id)).collect();
+        (shown.len() < self.scene.nodes.len()).then_some(shown)
+    }
+
+    /// Whether the opening does without a node.
+    pub(super) fn introduces_later(&self, id: NodeId) -> bool {
+        self.is_opening
+            && self.zones.iter().any(|zone| zone.comes_later && zone.nodes.contains(&id))
+            && self.scene.messages.iter().all(|message| message.from != id && message.to != id)
     }
 
     /// How far along a way from one node to another the rift is, if it runs between them.

@@ -81,12 +81,14 @@ pub struct Zone {
     pub caption: &'static str,
     /// Whether its nodes are left out while the story's card does not concern them, as clients are.
     pub aside: bool,
+    /// Whether they are also left out of the lesson's opening.
+    pub(crate) comes_later: bool,
 }
 
 impl Zone {
     /// These nodes in this form, on a wide stage and on a tall one.
     pub fn new(form: Form, nodes: impl IntoIterator<Item = NodeId>, wide: Spot, tall: Spot) -> Self {
-        Self { nodes: nodes.into_iter().collect(), form, wide, tall, caption: "", aside: false }
+        Self { nodes: nodes.into_iter().collect(), form, wide, tall, caption: "", aside: false, comes_later: false }
     }
 
     /// The same zone under a caption.
@@ -97,5 +99,10 @@ impl Zone {
     /// The same zone, as one whose nodes a card may leave out.
     pub fn aside(self) -> Self {
         Self { aside: true, ..self }
+    }
+
+    /// The same, and the lesson's opening leaves its nodes out too, unless a message is for them.
+    pub fn introduced_later(self) -> Self {
+        Self { aside: true, comes_later: true, ..self }
     }
 }

@@ -104,7 +104,7 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
             facts.push(Fact::new("refused", label, vec![why]));
         }
         facts.extend(misled(world, clock_us, lang));
-    } else if log.order == Order::Lamport {
+    } else if log.order == Order::Lamport || log.order != Order::Vector && miscounts(protocol) {
         let label = lang.pick("Lamport clock", "Lamport 时钟");
         facts.push(Fact::words("lamport", label, clocks.time.to_string()));
         facts.extend(last.and_then(|entry| counted(world, entry, lang)));
@@ -118,6 +118,11 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
     }
     facts.push(logged);
     Some(facts)
+}
+
+/// Whether the Lamport clocks are broken on purpose, and so are what the reader watches.
+fn miscounts(protocol: &Clocks) -> bool {
+    protocol.variants.has(Variant::ReceiveIgnored) || protocol.variants.has(Variant::RestartForgets)
 }
 
 /// The collector's order, and the places of two vectors that it has compared.

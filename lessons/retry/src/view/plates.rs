@@ -50,8 +50,8 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
     };
     vec![
         clients,
-        beside(OPERATOR, 0.0, 0.0).aside(),
-        beside(BACKUP, 1.0, 1.0).aside(),
+        beside(OPERATOR, 0.0, 0.0).introduced_later(),
+        beside(BACKUP, 1.0, 1.0).introduced_later(),
         Zone::new(
             Form::Line,
             [SERVICE],

@@ -2,7 +2,7 @@
 
 use super::{BOOKED, CANCELLED, COMPENSATED, LOSS, PRE_COMMITTED, PROMISED};
 use crate::books::{World, all_locked, balances, banks, capital, coordinator, disk, pending, rounds};
-use crate::protocol::{ClientMemory, Mode, Node, Phase, Reply, State, Timer, Transactions, Tx};
+use crate::protocol::{ClientMemory, Mode, Node, Phase, Reply, State, Timer, Transactions, Tx, Variant};
 use crate::{TransactionsLesson as This, words::record};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Power};
@@ -102,7 +102,11 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let balance = own.balance().to_string();
     // On a phone, a bank has no room for more labels.
     facts.show(Fact::words("balance", lang.pick("balance", "余额"), balance).on_disk());
-    facts.show(Fact::new("log", "", record).on_disk()).show(Fact::words("lock", "", lang.pick(en, zh)));
+    let mut log = Fact::new("log", "", record);
+    log.durable = own.promise.is_none() || !world.protocol().variants.has(Variant::VoteForgotten);
+    if log.durable || slot.node.is_some() {
+        facts.show(log).show(Fact::words("lock", "", lang.pick(en, zh)));
+    }
 }
 
 fn variables(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
@@ -167,6 +171,10 @@ fn progress(world: &World, lang: Lang) -> Fact {
     };
     let (en, zh, count) = match round.job.phase {
         Phase::Voting => ("yes votes", "同意票", answered),
+        // The coordinator has had every vote, even if a bank has forgotten its own since.
+        Phase::PreCommitting | Phase::Committing if !world.protocol().variants.has(Variant::MajorityCommits) => {
+            ("yes votes", "同意票", all)
+        }
         Phase::PreCommitting | Phase::Committing => {
             ("yes votes", "同意票", kit::number(banks(world).filter(said_yes).count()))
         }
@@ -200,7 +208,8 @@ fn rule(mode: Mode, lang: Lang) -> &'static str {
 /// All banks, with the money that they hold together; before the first transaction, also their rule.
 pub fn money(world: &World, lang: Lang) -> SceneSet {
     let (sum, pending) = (balances(world), pending(world));
-    let lost = capital(world) - sum - pending;
+    let total = sum + pending;
+    let lost = capital(world) - total;
     let label = match (lost, pending) {
         (0, 0) if disk(world, coordinator(world)).last == 0 => {
             let rule = rule(world.protocol().mode, lang);
@@ -208,8 +217,10 @@ pub fn money(world: &World, lang: Lang) -> SceneSet {
         }
         (0, 0) => say!(lang, "money in all banks: {sum}", "余额之和：{sum}"),
         (0, _) => say!(lang, "money in all banks: {sum}, pending: {pending}", "余额之和：{sum}，在途：{pending}"),
-        (1.., _) => say!(lang, "money in all banks: {sum}, vanished: {lost}", "余额之和：{sum}，消失了 {lost}"),
-        _ => say!(lang, "money in all banks: {sum}, too much: {}", "余额之和：{sum}，多出了 {}", -lost),
+        (1.., 0) => say!(lang, "money in all banks: {sum}, vanished: {lost}", "余额之和：{sum}，消失了 {lost}"),
+        (_, 0) => say!(lang, "money in all banks: {sum}, too much: {}", "余额之和：{sum}，多出了 {}", -lost),
+        (1.., _) => say!(lang, "in banks or pending: {total}, vanished: {lost}", "余额加在途：{total}，消失了 {lost}"),
+        _ => say!(lang, "in banks or pending: {total}, too much: {}", "余额加在途：{total}，多出了 {}", -lost),
     };
     SceneSet { nodes: banks(world).collect(), tint: if lost == 0 { Tint::NEUTRAL } else { LOSS }, label }
 }

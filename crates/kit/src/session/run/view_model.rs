@@ -95,6 +95,7 @@ impl AnyRun {
             scene,
             is_beside_logs: false,
             is_catching: false,
+            is_opening: false,
         }
     }
 
