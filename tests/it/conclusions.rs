@@ -35,6 +35,8 @@ fn retry() {
         ("request C1 pay 5", "receipt", 2_000, "the key kept the service from charging twice"),
         ("partition S | B,L,C1; request C1 pay 5", "", 5_000, "until the service answers"),
         ("heal all", "", 5_000, "charged, because the backup kept it"),
+        ("partition C1 | S,B,L; request C1 pay 5", "", 20_000, "The request failed"),
+        ("heal all; request C1 pay 5", "", 500, "the client's breaker is open"),
     ]);
 }
 
@@ -71,6 +73,8 @@ fn raft() {
         ("", "heartbeat", 200, "S1 still leads, because its next message reached"),
         ("partition S1 | S2,S3,S4,S5,C1", "", 1_000, "S1 has not heard of the new term"),
         ("heal all", "", 1_000, "reaches 5 of 5 servers"),
+        ("partition S3 | S1,S2,S4,S5,C1", "", 1_000, "S1 leads and reaches 4 of 5"),
+        ("heal all", "", 1_000, "While cut off, S3 raised its term"),
     ]);
 }
 
@@ -81,6 +85,6 @@ fn consistent_hashing() {
         ("crash S3", "", 6_000, "waits until S3 is back"),
         ("", "ping", 2_000, "pings in a row"),
         ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
-        ("heal all", "", 3_000, "S3 answers again, and is a member. 6 of 6 stored keys can be read"),
+        ("heal all", "", 3_000, "It has joined again, and its keys have moved back. 6 of 6 stored keys can be read"),
     ]);
 }

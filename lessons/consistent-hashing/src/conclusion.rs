@@ -37,7 +37,14 @@ fn stuck(world: &World<Ch>, lang: Lang) -> Option<String> {
 fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let keeper = &aftermath.world.slot(aftermath.world.protocol().keeper())?.disk;
     let is_member = |id: &NodeId| keeper.view.contains(*id);
+    let was_out =
+        |id| aftermath.notes().any(|(_, note)| matches!(note, Note::Commits(ring) if !ring.nodes.contains(id)));
     Some(match aftermath.notes().rfind(|(_, note)| matches!(note, Note::Suspects(_) | Note::Returns(_)))?.1 {
+        Note::Returns(id) if is_member(id) && was_out(id) => say!(
+            lang,
+            "S{id} was taken out for its silence. It has joined again, and its keys have moved back.",
+            "S{id} 曾因没有应答而被移出。它已重新加入，它的键也迁了回来。"
+        ),
         Note::Returns(id) if is_member(id) => {
             say!(lang, "S{id} answers again, and is a member.", "S{id} 恢复了应答，现在是成员。")
         }

@@ -4,7 +4,7 @@ use crate::outlook::{Reach, answers, best, outlook};
 use crate::protocol::{Message, Note, Raft};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, What};
+use engine::sim::{Input, NodeId, What};
 use kit::session::Aftermath;
 
 pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
@@ -18,6 +18,16 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     if let Some(words) = after_drop(aftermath, leader, (need, all), lang) {
         return words;
     }
+    if !aftermath.notes().any(|(_, note)| matches!(note, Note::BecameLeader { .. })) {
+        return outlook(world, lang).sentence;
+    }
+    if let Some(id) = disrupter(aftermath) {
+        return say!(
+            lang,
+            "While cut off, S{id} raised its term in failed elections. That term made the leader step down, and S{leader} was elected.",
+            "S{id} 被隔离时竞选失败，任期却升高了。这个任期迫使领导者退位，随后 S{leader} 当选。"
+        );
+    }
     let words = say!(
         lang,
         "S{leader} leads and reaches {near} of {all} servers. {need} are enough to elect it and to commit.",
@@ -28,6 +38,29 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
         Some(old) => words + &say!(lang, " S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
         None => words,
     }
+}
+
+/// A server that campaigned in vain before a heal, while others kept their leader, and whose term ended that leader's.
+fn disrupter(aftermath: &Aftermath<Raft>) -> Option<NodeId> {
+    let (mut highest, mut is_healed, mut has_struck) = (None, false, false);
+    let mut candidates = Vec::new();
+    for record in &aftermath.records {
+        match &record.what {
+            What::Input { input, .. } => is_healed |= matches!(**input, Input::Heal(..) | Input::HealAll),
+            What::Noted { node, note: Note::BecameCandidate { term } } => {
+                if !has_struck && (!is_healed || candidates.contains(node)) {
+                    highest = highest.max(Some((*term, *node)));
+                }
+                candidates.push(*node);
+            }
+            What::Noted { node, note: Note::SteppedDown { term } } if is_healed && !candidates.contains(node) => {
+                has_struck |= *term == highest?.0;
+            }
+            What::Noted { note: Note::BecameLeader { .. }, .. } => return has_struck.then_some(highest?.1),
+            _ => {}
+        }
+    }
+    None
 }
 
 /// Why a dropped message has done no harm.

@@ -1,7 +1,8 @@
 //! Why a request has survived a fault, or what it waits for.
 
 use crate::outlook::{outlook, runs};
-use crate::protocol::{BACKUP, FIRST_CLIENT, Node, Note, Reply, Retry};
+use crate::protocol::{BACKUP, FIRST_CLIENT, Note, Reply, Retry};
+use crate::view::is_open;
 use engine::i18n::Lang;
 use engine::sim::What;
 use kit::session::Aftermath;
@@ -20,15 +21,22 @@ fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
             "备用节点保存着这笔付款，会不断转交，直到服务答复。",
         ));
     }
-    let (mut has_retried, mut is_known, mut fate) = (false, false, None);
+    let client = world.node(FIRST_CLIENT)?.client()?;
+    if is_open(client) {
+        return Some(lang.pick(
+            "Too many of its latest calls failed, so the client's breaker is open. It tries again after a pause.",
+            "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。",
+        ));
+    }
+    let (mut has_retried, mut is_known, mut has_failed, mut fate) = (false, false, false, None);
     for record in &aftermath.records {
         match &record.what {
-            What::Noted { note: Note::WillRetry { .. }, .. } => has_retried = true,
+            What::Noted { note: Note::WillRetry { .. }, .. } => (has_retried, fate) = (true, None),
             What::Noted { note: Note::KnownKey { .. }, .. } => is_known = true,
             What::Noted { note: Note::Settled { .. }, .. } => {
                 fate = Some(lang.pick(
-                    "The payment is charged, because the backup kept it until the service answered.",
-                    "付款已完成，因为备用节点一直保存着它，直到服务答复。",
+                    "The affected payment is charged, because the backup kept it until the service answered.",
+                    "受影响的那笔付款已完成，因为备用节点一直保存着它，直到服务答复。",
                 ));
             }
             What::Replied { reply, .. } => {
@@ -38,19 +46,22 @@ fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
                         "客户端重发了请求，幂等键使服务没有重复扣款。",
                     )),
                     Some(Reply::Paid { .. }) if has_retried => Some(lang.pick(
-                        "The payment succeeded, because the client asked again.",
-                        "付款成功了，因为客户端重发了请求。",
+                        "The affected payment succeeded, because the client asked again.",
+                        "受影响的那笔付款成功了，因为客户端重发了请求。",
                     )),
-                    Some(Reply::Paid { .. }) => fate,
+                    Some(Reply::Paid { .. }) => fate.filter(|_| !has_failed),
+                    Some(Reply::Failed { .. }) => Some(lang.pick(
+                        "The request failed, because no attempt succeeded in time. It is not sent again.",
+                        "请求失败了，因为没有一次尝试及时成功。它不会再被重发。",
+                    )),
                     _ => None,
                 };
-                (has_retried, is_known) = (false, false);
+                (has_retried, is_known, has_failed) = (false, false, matches!(reply, Some(Reply::Failed { .. })));
             }
             _ => {}
         }
     }
-    let waits = matches!(world.node(FIRST_CLIENT)?, Node::Client(client) if !client.ops.is_empty());
-    let is_unaware = waits && aftermath.dropped.is_some();
+    let is_unaware = !client.ops.is_empty() && aftermath.dropped.is_some();
     fate.or(is_unaware.then(|| {
         lang.pick(
             "The client has no answer yet. Only a timeout tells it of a loss.",

@@ -189,7 +189,7 @@ fn ballot_wins(world: &World<Paxos>, records: Step) -> Option<usize> {
 }
 
 /// The time that both buyers take to learn the result, if they begin together.
-const RACE_MS: u64 = 200;
+const RACE_MS: u64 = 100;
 
 /// Two buyers want one seat, and the later one adopts the value that was accepted, or ignores it.
 fn playground() -> Playground<Paxos> {
@@ -250,7 +250,9 @@ fn stranded(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
 
 /// The buyer that loses a race, before anything is chosen.
 fn overtaken(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
-    let mut racing = played.notes().take_while(|(.., note)| !matches!(note, Note::Learned { .. }));
+    let mut begun = played.notes().filter(|(.., note)| matches!(note, Note::Prepared { .. }));
+    let is_race = begun.next()?.0.at == begun.next()?.0.at;
+    let mut racing = played.notes().take_while(|(.., note)| is_race && !matches!(note, Note::Learned { .. }));
     let (record, id, _) = racing.find(|(.., note)| matches!(note, Note::Preempted { .. }))?;
     let words = say!(
         lang,
@@ -311,7 +313,10 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
                 value_words(second.decree, lang)
             ),
         };
-        sentences.push(Sentence::new(record, id, words));
+        // Why the race was lost matters more than a vote that changes nothing.
+        if sentences.len() < 3 || second.decree != first.decree {
+            sentences.push(Sentence::new(record, id, words));
+        }
     } else {
         sentences.extend(stranded(played, lang));
     }
