@@ -15,8 +15,8 @@ const SHOWN_SIDE = '[data-role=shown-side]';
 const RESTS = '[data-role=run][data-playing=false]';
 /** The longest that a press may play. Three of them take 30 s. */
 const PRESS_MS_MAX = 10_000;
-/** A laptop has the tools and the whole dock beside the playground's own controls. */
-const CONTROLS_MAX = { laptop: 33, phone: 15, projector: 18 };
+/** A laptop has the tools and the whole dock beside the playground's own controls, of which up to four are suggestions. */
+const CONTROLS_MAX = { laptop: 33, phone: 17, projector: 18 };
 const CHARGES = ['charged once', 'charged twice'];
 
 async function open(visits, path, options = {}) {

@@ -73,6 +73,23 @@ function runsThrough(page, line) {
 }
 
 export default {
+  async 'lesson 1 opens with two nodes, and the bold part of an arrow follows its message'(visits) {
+    const { page } = await visits.visit({ path: '#/lesson/retry', clock: true });
+    await page.waitForSelector('[data-role=flight]', { state: 'attached' });
+    assert.equal(await page.locator('.node:visible').count(), 2);
+    const ends = await page.evaluate(async () => {
+      const seen = [];
+      await globalThis.fastForward(() => {
+        const [bold, message] = ['.flight__travelled', '.message'].map((it) => document.querySelector(it));
+        if (bold) seen.push([bold.getPointAtLength(bold.getTotalLength()).x, message.transform.baseVal.getItem(0).matrix.e]);
+        return seen.length >= 15;
+      }, 20_000);
+      return seen;
+    });
+    assert.ok(new Set(ends.map(([x]) => x)).size > 5, 'it grows');
+    assert.deepEqual(ends.filter(([arrow, message]) => Math.abs(arrow - message) > 2), []);
+  },
+
   async 'a hint says that the stage can be clicked, and goes with the first click'(visits) {
     for (const screen of [{}, PHONE]) {
       const lesson = await visits.visit(screen);

@@ -28,6 +28,30 @@ async function turnTo({ page }, id) {
 }
 
 export default {
+  async 'on a phone, a violation that solves the task is a success, and hides neither the hand-in nor the timeline'(visits) {
+    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/logs-and-clocks?task=break-receive', clock: true });
+    const { page } = lesson;
+    await page.locator(TASK).waitFor();
+    assert.match(await page.textContent('.nodes'), /Lamport clock/);
+    await lesson.menu('node-0', /pay B2/i);
+    await lesson.skipTo('.climax');
+    assert.match(await page.innerText('.climax h2'), /^Task solved/);
+    const handIn = await page.locator(TASK).getByText('Hand in').boundingBox();
+    const [card, dock] = await Promise.all(['.climax', '.lesson__controls'].map((it) => page.locator(it).boundingBox()));
+    assert.ok(card.y + card.height <= handIn.y && handIn.y + handIn.height <= dock.y);
+    assert.ok(await page.getByRole('slider', { name: 'Timeline' }).isVisible());
+  },
+
+  async 'on a phone, the nodes stay in place while the sides of a partition are chosen'(visits) {
+    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/quorum-replication?task=stand-in-stale' });
+    await lesson.page.locator(`${TASK} .conditions`).waitFor();
+    const stage = () => lesson.page.locator('.stage').boundingBox();
+    const before = await stage();
+    await lesson.menu('node-1', 'Cut off…');
+    await lesson.page.locator('.side-box--chosen').first().waitFor();
+    assert.deepEqual(await stage(), before);
+  },
+
   async 'a line that is lost says so, and its Undo goes back to before the act that lost it'(visits) {
     const lesson = await visits.visit({ ...PHONE, path: '#/lesson/cache?task=two-queries', clock: true });
     const { page } = lesson;
