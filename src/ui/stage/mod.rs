@@ -307,7 +307,7 @@ impl Stage {
         let (staging, marks) = (&*props.staging, props.marks.clone().unwrap_or_default());
         let (mut board, marks) = match GESTURES_SLOT.get() {
             Some(gestures) => (gestures.board)(staging, &marks, &self.layout, showing),
-            None => (Board::moving(staging.clone(), &self.layout, showing), DrawnMarks::default()),
+            None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
         };
         let crowned = board.scene.nodes.iter().find(|node| node.glance.crowned).map(|node| node.id);
         // The hint for a node in the top row would cover the lamps.

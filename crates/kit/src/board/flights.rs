@@ -139,7 +139,7 @@ impl Board {
         places
     }
 
-    /// Moves labels that pass each other up and down, until both can be read.
+    /// Moves labels that pass each other or a button up and down, until all can be read.
     pub fn separate(&self, places: &mut [Point]) {
         let moving = self.couriers.iter().enumerate().filter(|(_, it)| it.look.has_words() && it.rest.is_none());
         let labels: Vec<(usize, Point)> = moving.map(|(index, it)| (index, it.look.size())).collect();
@@ -147,14 +147,23 @@ impl Board {
         for _ in 0..3 {
             for (k, (one, size)) in labels.iter().enumerate() {
                 for (other, other_size) in &labels[..k] {
-                    let (least, below) = (size.toward(*other_size, 0.5), places[*one].y - places[*other].y);
-                    let gap = (places[*one].x - places[*other].x).abs() - least.x;
-                    let needed = (least.y + 2.0) * within(1.0 - gap / APPROACH, 0.0, 1.0);
-                    let push = (needed - below.abs()).max(0.0).copysign(below) / 2.0;
-                    places[*one].y += push;
-                    places[*other].y -= push;
+                    let push =
+                        push(Area { at: places[*one], size: *size }, Area { at: places[*other], size: *other_size });
+                    places[*one].y += push / 2.0;
+                    places[*other].y -= push / 2.0;
+                }
+                for button in &self.room.buttons {
+                    places[*one].y += push(Area { at: places[*one], size: *size }, *button);
                 }
             }
         }
     }
+}
+
+/// How far down a label has to go to pass something. It grows as the two approach from the side, so the label glides.
+fn push(label: Area, other: Area) -> f64 {
+    let (least, below) = (label.size.toward(other.size, 0.5), label.at.y - other.at.y);
+    let gap = (label.at.x - other.at.x).abs() - least.x;
+    let needed = (least.y + 2.0) * within(1.0 - gap / APPROACH, 0.0, 1.0);
+    (needed - below.abs()).max(0.0).copysign(below)
 }

@@ -214,7 +214,14 @@ impl Lanes {
     /// The arrows that are in the strip, with their ends. Of more than one for every two pixels, the latest are drawn.
     fn ways(&self, strip: Strip, y: &dyn Fn(usize) -> f64) -> Vec<(&Arrow, Point, Point)> {
         let mut ways = Vec::new();
-        for arrow in self.arrows.iter().take(strip.size.x as usize / 2) {
+        // The losses of periodic messages are counted apart, or they would crowd out the arrows.
+        let mut counts = [0.0; 2];
+        for arrow in &self.arrows {
+            let count = &mut counts[usize::from(arrow.is_periodic)];
+            *count += 1.0;
+            if *count > strip.size.x / 2.0 {
+                continue;
+            }
             let from = at(strip.x(arrow.times.0), y(arrow.lanes.0));
             let to = at(strip.x(arrow.times.1), from.y + (y(arrow.lanes.1) - from.y) * f64::from(arrow.end_ppm) / 1e6);
             // One that was sent before the strip begins comes in at its edge.
@@ -275,9 +282,11 @@ impl Lanes {
 fn draw_arrows(strip: Strip, ways: Vec<(&Arrow, Point, Point)>, svg: &mut Svg, words: &Svg) {
     // Many arrows are drawn finer, or they would be a smear.
     let is_dense = ways.iter().filter(|(arrow, ..)| !arrow.is_periodic).count() as f64 > strip.size.x / 12.0;
+    // Those of one colour then share an element, since hundreds are made anew several times a second.
+    let (mut paths, mut crosses) = (Vec::<((&str, Tint), String)>::new(), String::new());
     for (arrow, from, to) in ways {
         if !arrow.is_periodic {
-            let (mut line, is_tip_free) = around(words, from, to);
+            let (mut line, is_tip_free) = if is_dense { (segment(from, to), true) } else { around(words, from, to) };
             // A message in flight ends between the lanes, where a head would point at a bystander.
             if is_tip_free && arrow.ending == Ending::Arrived {
                 line += &head(from, to, if is_dense { 4.0 } else { 7.0 });
@@ -288,11 +297,20 @@ fn draw_arrows(strip: Strip, ways: Vec<(&Arrow, Point, Point)>, svg: &mut Svg, w
                 _ if arrow.is_deciding => "lane__arrow lane__arrow--deciding",
                 _ => "lane__arrow",
             };
-            svg.path(&tinted(class, arrow.tint), &line);
+            match paths.iter_mut().find(|(look, _)| is_dense && *look == (class, arrow.tint)) {
+                Some((_, data)) => *data += &line,
+                None => paths.push(((class, arrow.tint), line)),
+            }
         }
         if arrow.is_lost() && !words.inks.iter().any(|(ink, _)| holds(grown(*ink, 6.0), to)) {
-            svg.path("lane__cross", &cross(to, if arrow.is_periodic || is_dense { 2.5 } else { 4.5 }));
+            crosses += &cross(to, if arrow.is_periodic || is_dense { 2.5 } else { 4.5 });
         }
+    }
+    for ((class, tint), data) in paths {
+        svg.path(&tinted(class, tint), &data);
+    }
+    if !crosses.is_empty() {
+        svg.path("lane__cross", &crosses);
     }
 }
 

@@ -329,8 +329,15 @@ impl Layout {
         for link in &mut scene.links {
             link.way = self.wire(link.a, link.b);
         }
+        // Hundreds of messages may share a few lanes.
+        let mut lanes = Vec::new();
         for message in &mut scene.messages {
-            message.way = self.lane(message.from, message.to);
+            let ends = (message.from, message.to);
+            let place = lanes.partition_point(|(known, _)| *known < ends);
+            if lanes.get(place).is_none_or(|(known, _)| *known != ends) {
+                lanes.insert(place, (ends, self.lane(message.from, message.to)));
+            }
+            message.way = lanes[place].1;
         }
     }
 

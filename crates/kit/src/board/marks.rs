@@ -81,6 +81,7 @@ impl Marks {
             button.rect("remedy__shape", Area { at: place, size }, BUTTON / 2.0);
             button.centred("", place, font, remedy.label);
             room.read(&mut button);
+            room.buttons.push(Area { at: place, size });
             buttons.push((remedy.clone(), button.text.into()));
         }
         if let Some((from, to, words)) = self.armed {

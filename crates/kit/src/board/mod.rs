@@ -117,7 +117,9 @@ type Messages<'a> = (&'a [SceneMessage], &'a [Option<Capsule>]);
 
 /// What only a card or a run that stands still needs. As a table, it stays out of the page's first load.
 struct Still {
-    choose_labels: fn(&mut Card, &Layout),
+    /// Pins read the plates.
+    plates: fn(&[Plate]) -> Vec<Plate>,
+    choose_labels: fn(&Card, &Layout) -> Card,
     trails: fn(&mut Traffic, &Staging, &mut Svg) -> Rc<str>,
     name: fn(&[Candidate], &Staging, &mut Vec<MessageId>) -> Vec<MessageId>,
     rest_all: fn(&mut Traffic, Messages, &[MessageId], &Staging, &mut [Courier]),
@@ -125,6 +127,7 @@ struct Still {
 }
 
 static STILL: Still = Still {
+    plates: <[Plate]>::to_vec,
     choose_labels: trails::choose_labels,
     trails: |traffic, staging, notes| traffic.trails(staging, notes),
     name: resting::name,
@@ -135,23 +138,23 @@ static STILL: Still = Still {
 impl Board {
     /// Draws a scene.
     pub fn new(staging: Staging, layout: &Layout, showing: Showing<'_>) -> Self {
-        Self::draw(staging, layout, showing, Some(&STILL), &mut |_, _| ())
+        Self::draw(&staging, layout, showing, Some(&STILL), &mut |_, _| ())
     }
 
     /// The same with the marks of free play. They keep their places: messages pass under them, and rest beside them.
     pub fn marked(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing<'_>) -> (Self, DrawnMarks) {
         let mut drawn = DrawnMarks::default();
         let mut mark = |placed: &Staging, room: &mut Room| drawn = marks.draw(placed, layout, room);
-        (Self::draw(staging.clone(), layout, showing, Some(&STILL), &mut mark), drawn)
+        (Self::draw(staging, layout, showing, Some(&STILL), &mut mark), drawn)
     }
 
     /// Draws a scene without a card's trails and pins, and with each message at its place in time.
-    pub fn moving(staging: Staging, layout: &Layout, showing: Showing<'_>) -> Self {
+    pub fn moving(staging: &Staging, layout: &Layout, showing: Showing<'_>) -> Self {
         Self::draw(staging, layout, showing, None, &mut |_, _| ())
     }
 
     fn draw(
-        staging: Staging,
+        source: &Staging,
         layout: &Layout,
         showing: Showing<'_>,
         still: Option<&Still>,
@@ -160,40 +163,39 @@ impl Board {
         let mut board = Self {
             size: layout.size,
             room: Room::new(layout.size),
-            backdrop: layout.backdrop(&staging.scene.backdrop),
+            backdrop: layout.backdrop(&source.scene.backdrop),
             ..Self::default()
         };
-        let mut staging = staging;
-        layout.place(&mut staging.scene);
-        let concerned = staging.card.as_ref().map(|card| card.concerned(&staging.scene));
-        let mut card = staging.card.take().unwrap_or_default();
-        if let Some(still) = still {
-            (still.choose_labels)(&mut card, layout);
-        }
+        let mut staging = source.placed(layout);
+        staging.plates = still.map_or_else(Vec::new, |still| (still.plates)(&source.plates));
+        let concerned = source.card.as_ref().map(|card| card.concerned(&staging.scene));
+        let chosen = still.zip(source.card.as_ref()).map(|(still, card)| (still.choose_labels)(card, layout));
+        let no_card = Card::default();
+        let card = chosen.as_ref().or(source.card.as_ref()).unwrap_or(&no_card);
         let mut notes = Svg::default();
         board.room.inks = layout.backdrop_inks();
-        let mut verdicts = lamps::draw(&staging.lamps, layout, &mut board.room);
-        board.lamp_words = lamps::spoken(&staging.lamps, showing.lang);
-        if let Some(history) = &staging.history {
+        let mut verdicts = lamps::draw(&source.lamps, layout, &mut board.room);
+        board.lamp_words = lamps::spoken(&source.lamps, showing.lang);
+        if let Some(history) = &source.history {
             let (markup, words) = (history.draw)(history, &staging.scene, layout, &mut board.room, showing.lang);
             (verdicts, board.lamp_words) = (verdicts + &markup, board.lamp_words + &words);
         }
         board.lamps = verdicts.into();
-        board.draw_nodes(&staging, layout, &card, concerned.as_deref(), showing);
-        board.ground = ground::draw(&staging, &card, layout, &mut board.room, &mut notes, showing.lang);
+        board.draw_nodes((&staging, &source.plates), layout, card, concerned.as_deref(), showing);
+        board.ground = ground::draw(&staging, card, layout, &mut board.room, &mut notes, showing.lang);
         for link in staging.scene.links.iter_mut().filter(|_| card.dims()) {
             link.used = false;
         }
-        board.links = link::draw(&staging, &card, concerned.as_deref().filter(|_| card.dims()), &board.room, layout);
+        board.links = link::draw(&staging, card, concerned.as_deref().filter(|_| card.dims()), &board.room, layout);
         mark(&staging, &mut board.room);
-        let mut traffic = Traffic { layout, card: &card, showing, room: &mut board.room };
+        let mut traffic = Traffic { layout, card, showing, room: &mut board.room };
         if let Some(still) = still {
             board.trails = (still.trails)(&mut traffic, &staging, &mut notes);
         }
         board.couriers = traffic.couriers(&mut staging, still);
         board.flights = traffic.flights(&staging, &mut board.couriers);
         if let Some(still) = still {
-            (still.pins)(&card, &staging, layout, &mut board.room, &mut notes);
+            (still.pins)(card, &staging, layout, &mut board.room, &mut notes);
         }
         board.notes = notes.text.into();
         board.scene = staging.scene;
@@ -233,14 +235,14 @@ impl Board {
 
     fn draw_nodes(
         &mut self,
-        staging: &Staging,
+        (staging, plates): (&Staging, &[Plate]),
         layout: &Layout,
         card: &Card,
         concerned: Option<&[NodeId]>,
         showing: Showing<'_>,
     ) {
         let is_small = layout.is_compact || layout.is_tall();
-        for (node, plate) in staging.scene.nodes.iter().zip(&staging.plates) {
+        for (node, plate) in staging.scene.nodes.iter().zip(plates) {
             let seat = layout.seat(node.id);
             let is_other = concerned.is_some_and(|nodes| !nodes.contains(&node.id));
             let pinned = |fact: &str| card.points_at(node.id, fact);

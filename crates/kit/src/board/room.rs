@@ -22,6 +22,8 @@ pub struct Room {
     pub taken: Vec<Area>,
     /// The heads of arrows, which are taken too. A pin covers one only if it must.
     pub tips: Vec<Area>,
+    /// The buttons, which are taken too. They lie over the messages.
+    pub buttons: Vec<Area>,
     /// All words.
     pub inks: Vec<(Area, String)>,
     pub targets: Vec<(Target, Area)>,

@@ -1,6 +1,7 @@
 //! What a run gives to be drawn.
 
 use super::history::History;
+use super::layout::Layout;
 use super::partition::Partition;
 use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Site, Subject, Way, Zone};
 use engine::sim::{LossReason, MessageId, Micros, NodeId, RecordId};
@@ -67,6 +68,29 @@ impl Staging {
     /// Whether the nodes have only a part of the stage, beside the table of logs or the chart.
     pub fn is_beside_main_picture(&self) -> bool {
         self.is_beside_logs || self.card.as_ref().is_some_and(Card::is_about_chart)
+    }
+
+    /// A copy with the scene in pixels. It lacks the plates, lamps, history and card, so that the code which
+    /// copies those stays out of the first download.
+    pub(super) fn placed(&self, layout: &Layout) -> Self {
+        let mut scene = self.scene.clone();
+        layout.place(&mut scene);
+        Self {
+            scene,
+            capsules: self.capsules.clone(),
+            periodic: self.periodic.clone(),
+            transient_links: self.transient_links.clone(),
+            delayed: self.delayed.clone(),
+            partition: self.partition.clone(),
+            zones: self.zones.clone(),
+            sites: self.sites.clone(),
+            servers: self.servers.clone(),
+            plates: Vec::new(),
+            lamps: Vec::new(),
+            history: None,
+            card: None,
+            ..*self
+        }
     }
 
     /// The nodes that the opening shows, unless it shows all.

@@ -99,9 +99,10 @@ impl Traffic<'_> {
             .filter(|(message, _)| is_crowd || !card.dims() || trail(message).is_some())
             .filter(|(message, _)| !is_absent(message.from) && !is_absent(message.to))
             .unzip();
-        let mut couriers = Vec::new();
+        let (mut couriers, is_flood) = (Vec::new(), messages.len() > FLOOD);
         for (message, capsule) in messages.iter_mut().zip(&capsules) {
-            let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, true), message.way);
+            let has_words = !is_flood || trail(message).is_some();
+            let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, has_words), message.way);
             let span = shorten(message, &look, staging);
             couriers.push(Courier { look, rest: None, has_arrow: false, lane, span });
         }
@@ -110,7 +111,6 @@ impl Traffic<'_> {
         let offsets = self.layout.labelled(&candidates, self.room, staging.stepped_at);
         let mut labelled = offsets.iter().map(|(id, _)| *id).collect();
         let leading = still.map_or_else(Vec::new, |still| (still.name)(&candidates, staging, &mut labelled));
-        let is_flood = messages.len() > FLOOD;
         for ((message, capsule), Courier { look, .. }) in messages.iter_mut().zip(&capsules).zip(&mut couriers) {
             let is_subject = trail(message).is_some();
             if is_flood && !is_subject {

@@ -18,7 +18,8 @@ const REPEATS_MAX: usize = 3;
 const ROOMY_PX: f64 = 190.0;
 
 /// Moves the number of a sentence from a short arrow to the longest of its messages that says the same.
-pub(super) fn choose_labels(card: &mut Card, layout: &Layout) {
+pub(super) fn choose_labels(card: &Card, layout: &Layout) -> Card {
+    let mut card = card.clone();
     let trail = |sent: &RecordId| card.trails.iter().find(|trail| trail.sent == *sent);
     let length = |trail: &Trail| {
         let way = layout.lane(trail.from, trail.to);
@@ -35,6 +36,7 @@ pub(super) fn choose_labels(card: &mut Card, layout: &Layout) {
         }
         all.swap(0, best.0);
     }
+    card
 }
 
 impl Traffic<'_> {

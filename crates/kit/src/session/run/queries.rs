@@ -7,7 +7,10 @@ use crate::scene::{Scene, Span};
 use crate::session::api::history::Operation;
 use crate::session::api::limits::LinkError;
 use crate::session::api::views::{EventRow, FaultSpan, HandlerView, SpaceTime, Tally};
+use crate::session::lesson::declarations::NodeView;
 use crate::session::view::draw::Draw;
+use crate::session::view::paths::{Paths, Route};
+use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{Head, Plain};
 use core::fmt;
 use engine::i18n::Lang;
@@ -27,6 +30,9 @@ pub(super) struct Queries {
     pub adopt: fn(&mut AnyRun, &str) -> Result<bool, LinkError>,
     pub partition: fn(&AnyRun, &mut Scene, &[NodeId], Lang) -> Option<Partition>,
     pub fault_bands: fn(&AnyRun, &[NodeId], Lang) -> Vec<Band>,
+    pub count_periodic_answers: fn(&AnyRun, &[Passage], &mut [bool]),
+    pub route: Route,
+    pub views: fn(&AnyRun, Lang) -> Vec<NodeView>,
     pub why: fn(&AnyRun, RecordId, Lang) -> Vec<EventRow>,
     pub tally: fn(&AnyRun, &mut Tally),
     pub print_trace: fn(&AnyRun, &mut dyn fmt::Write, Lang) -> fmt::Result,
@@ -42,12 +48,25 @@ pub(super) const QUERIES: Queries = Queries {
     adopt: AnyRun::adopt_link,
     partition: AnyRun::partition,
     fault_bands: AnyRun::fault_bands,
+    count_periodic_answers: AnyRun::count_periodic_answers,
+    route: Paths::between,
+    views: AnyRun::views_now,
     why: AnyRun::causes,
     tally: AnyRun::tally_now,
     print_trace: AnyRun::print_trace_now,
 };
 
 impl AnyRun {
+    fn views_now(&self, lang: Lang) -> Vec<NodeView> {
+        let world = &self.state.world;
+        world
+            .ids()
+            .map(|id| world.inspect(id, lang))
+            .chain(self.backdrop(lang).views)
+            .chain(self.chart_view(lang))
+            .collect()
+    }
+
     fn handler_now(&self, lang: Lang) -> Option<HandlerView> {
         let step = self.state.at.steps.checked_sub(1)?;
         let trace = &*self.branch().trace;

@@ -18,6 +18,7 @@ use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::samples::Past;
 use crate::session::script::Script;
 use crate::session::view::draw::Draw;
+use crate::session::view::paths::STRAIGHT;
 use crate::session::world::trace::{Head, Plain};
 use core::any::Any;
 use engine::checks::Verdict;
@@ -59,6 +60,7 @@ impl AnyRun {
             trace: &*self.branch().trace,
             places: &self.facts.places,
             paths: &self.paths,
+            route: queries().map_or(STRAIGHT, |queries| queries.route),
             now: self.now,
             lang,
         }
@@ -78,7 +80,7 @@ impl AnyRun {
     }
 
     /// The backdrop now: the one that was made last, while key and language are the same.
-    fn backdrop(&self, lang: Lang) -> Backdrop {
+    pub(super) fn backdrop(&self, lang: Lang) -> Backdrop {
         let key = (self.state.world.backdrop_key(), lang);
         let mut last = self.backdrop.borrow_mut();
         last.take_if(|(known, _)| *known != key);
@@ -102,7 +104,7 @@ impl AnyRun {
     }
 
     /// The numbers of the chart as the State tab shows them.
-    fn chart_view(&self, lang: Lang) -> Option<NodeView> {
+    pub(super) fn chart_view(&self, lang: Lang) -> Option<NodeView> {
         let chart = self.chart(lang)?;
         let row = |(name, value)| ViewRow { name, value, durable: false };
         Some(NodeView { name: chart.title, role: String::new(), rows: chart.table.into_iter().map(row).collect() })
@@ -281,13 +283,7 @@ impl Session for AnyRun {
     }
 
     fn views(&self, lang: Lang) -> Vec<NodeView> {
-        let world = &self.state.world;
-        world
-            .ids()
-            .map(|id| world.inspect(id, lang))
-            .chain(self.backdrop(lang).views)
-            .chain(self.chart_view(lang))
-            .collect()
+        queries().map_or_else(Vec::new, |queries| (queries.views)(self, lang))
     }
 
     fn chart(&self, lang: Lang) -> Option<Chart> {

@@ -22,7 +22,10 @@ impl AnyRun {
         let first = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
         let first = first.max(here.saturating_sub(RECORDS_MAX));
         let passages = self.passages(first);
-        let counting = self.counting(&passages);
+        let mut counting: Vec<bool> = passages.iter().map(|it| !trace.is_periodic(it.sent)).collect();
+        if let Some(queries) = queries() {
+            (queries.count_periodic_answers)(self, &passages, &mut counting);
+        }
         let (nodes, has_others) = lane_nodes(world.node_count(), actors, (&passages, &counting), count);
         let lane = |id: NodeId| nodes.binary_search(&id).ok();
         let arrow = |(passage, counts): (&Passage, &bool)| {
@@ -71,12 +74,11 @@ impl AnyRun {
         passage.had_effect && self.trace().message_type(passage.sent).is_some_and(|it| it.is_answer())
     }
 
-    /// For each message, whether the strip must show it. A periodic answer counts if it decided something, if it came
+    /// Adds to the messages that the strip must show. A periodic answer counts if it decided something, if it came
     /// earlier in the round of one that did, or if it brought the news of an answer that was lost or late.
-    fn counting(&self, passages: &[Passage]) -> Vec<bool> {
+    pub(super) fn count_periodic_answers(&self, passages: &[Passage], counting: &mut [bool]) {
         let trace = self.trace();
-        let is_periodic: Vec<bool> = passages.iter().map(|it| trace.is_periodic(it.sent)).collect();
-        let mut counting: Vec<bool> = is_periodic.iter().map(|is| !is).collect();
+        let is_periodic: Vec<bool> = counting.iter().map(|counts| !counts).collect();
         // An answer is caused by a delivery, and that by the sending of the question.
         let round = |it: &Passage| Some(trace.head(trace.head(trace.head(it.sent)?.cause?)?.cause?)?.step);
         for (place, one) in passages.iter().enumerate() {
@@ -97,7 +99,6 @@ impl AnyRun {
                 }
             }
         }
-        counting
     }
 
     /// A node's noun, if it is the only one of its kind and that is short; otherwise its name.

@@ -1,7 +1,7 @@
 //! A world as a scene, and a trace as a space-time diagram.
 
 use super::fault_labels::fault_labels;
-use super::paths::Paths;
+use super::paths::{Paths, Route};
 use crate::scene::{Mark, Scene, SceneLink, SceneMessage, SceneNode, Vital, Way, lay_apart};
 use crate::session::api::views::{EventKind, SpaceTime, SpaceTimeArrow};
 use crate::session::describe::loss_words;
@@ -38,6 +38,7 @@ pub(crate) struct Draw<'a> {
     pub trace: &'a (dyn Trace + 'static),
     pub places: &'a [Place],
     pub paths: &'a Paths,
+    pub route: Route,
     pub now: Micros,
     pub lang: Lang,
 }
@@ -159,7 +160,7 @@ impl Draw<'_> {
 
     /// From edge to edge along the link, on the right-hand side of the direction of travel.
     fn way(&self, from: NodeId, to: NodeId) -> Option<Way> {
-        let way = self.paths.between(self.places, from, to)?;
+        let way = (self.route)(self.paths, self.places, from, to)?;
         let (a, b) = (self.places.get(from.index())?, self.places.get(to.index())?);
         let length = a.at.distance(b.at);
         if length < 1.0 {
@@ -188,7 +189,7 @@ impl Draw<'_> {
                 if !is_told && !self.world.is_linked(a, b) {
                     continue;
                 }
-                let Some(way) = self.paths.between(self.places, a, b) else {
+                let Some(way) = (self.route)(self.paths, self.places, a, b) else {
                     debug_assert!(false, "a node has no place: {a:?} or {b:?}");
                     continue;
                 };

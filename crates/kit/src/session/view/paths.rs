@@ -8,6 +8,13 @@ use std::cell::RefCell;
 /// Nodes no larger have no name that a message could cover: there may be hundreds, and their ways are lines.
 const NAMELESS: f64 = 20.0;
 
+/// Finds a way: see [`Paths::between`].
+pub(crate) type Route = fn(&Paths, &[Place], NodeId, NodeId) -> Option<Way>;
+
+/// Enough for a board, which finds ways of its own.
+pub(crate) const STRAIGHT: Route =
+    |_, places, from, to| Some(Way::line(places.get(from.index())?.at, places.get(to.index())?.at));
+
 /// The ways between nodes that have names.
 #[derive(Default)]
 pub(crate) struct Paths(RefCell<Vec<(NodeId, NodeId, Way)>>);
