@@ -46,6 +46,7 @@ fn voting() {
     assert_concludes("voting", &[
         ("crash M2; request C compute 7", "", 500, "from 2 of 3 modules"),
         ("request C compute 7", "M1", 500, "from 2 of 3 modules"),
+        ("request C compute 7", "M1", 1, "The client still waits"),
         ("crash V; request C compute 7", "", 2_000, "nothing came from the only voter"),
         ("partition M1,M2 | M3,V,C; request C compute 7", "", 500, "did not get 2 equal answers"),
         ("heal all", "", 500, "the client can get the right result"),
@@ -58,6 +59,7 @@ fn paxos() {
     assert_concludes("paxos", &[
         ("crash A1; request P1 propose 1", "", 200, "4 of 5 acceptors voted for value 1, and 3 are enough"),
         ("request P1 propose 1", "A1", 200, "4 other acceptors promised, and 3 are enough"),
+        ("request P1 propose 1; crash P1; request P2 propose 2", "", 200, "P1 stopped before it had won enough votes"),
         ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors but reaches 2"),
         ("heal all", "", 3_000, "5 of 5 acceptors voted for value 1"),
     ]);
@@ -72,7 +74,7 @@ fn raft() {
         ("", "heartbeat", 1, "waits for the next heartbeat"),
         ("", "heartbeat", 200, "S1 still leads, because its next message reached"),
         ("partition S1 | S2,S3,S4,S5,C1", "", 1_000, "S1 has not heard of the new term"),
-        ("heal all", "", 1_000, "reaches 5 of 5 servers"),
+        ("heal all", "", 1_000, "S1 stepped down on hearing of a newer term"),
         ("partition S3 | S1,S2,S4,S5,C1", "", 1_000, "S1 leads and reaches 4 of 5"),
         ("heal all", "", 1_000, "While cut off, S3 raised its term"),
     ]);

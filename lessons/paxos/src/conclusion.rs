@@ -1,7 +1,7 @@
 //! Why a ballot has survived a fault, or what it waits for.
 
 use crate::outlook::{acceptors, outlook, quorums};
-use crate::protocol::{Message, Mode, Paxos, Phase, Vote};
+use crate::protocol::{Message, Mode, Note, Paxos, Phase, Vote};
 use crate::story::chosen;
 use crate::view::{name, value_words};
 use engine::i18n::{Lang, say};
@@ -34,6 +34,18 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
                 "另有 {others} 个接受者作出了承诺，而 {promises} 个就够，所以{value} 已被选定。"
             );
         }
+    }
+    let is_own = |note: &Note| matches!(note, Note::Proposed { ballot, reported: false, .. } if *ballot == vote.ballot);
+    if let Some((winner, _)) = aftermath.notes().find(|(_, note)| is_own(note))
+        && let Some(gone) =
+            paxos.proposers().find(|id| *id != winner && !is_awake(aftermath.world, *id) && disk(*id).tried > 0)
+    {
+        let (gone, winner) = (name(paxos, gone), name(paxos, winner));
+        return say!(
+            lang,
+            "{gone} stopped before it had won enough votes. {winner} heard of none, so it was free to get {value} chosen.",
+            "{gone} 还没得到足够的票就停止了。{winner} 没有得知任何已接受的值，因此可以让{value} 被选定。"
+        );
     }
     let (count, all) = (acceptors(paxos, &|id| disk(id).votes.get(&1) == Some(&vote)), paxos.acceptors().count());
     say!(

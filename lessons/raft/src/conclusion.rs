@@ -36,8 +36,23 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     let term = |id: NodeId| world.slots()[id.index()].disk.current_term;
     match raft.server_ids().find(|id| leads(world, *id) && term(*id) < term(leader)) {
         Some(old) => words + &say!(lang, " S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
-        None => words,
+        None => match deposed(aftermath, term(leader)) {
+            Some(old) => say!(
+                lang,
+                "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {near} of {all} servers.",
+                "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {near} 台。"
+            ),
+            None => words,
+        },
     }
+}
+
+/// A server that has stepped down for this term, and was no candidate since the fault.
+fn deposed(aftermath: &Aftermath<Raft>, term: u64) -> Option<NodeId> {
+    let has_stood =
+        |id| aftermath.notes().any(|(node, note)| node == id && matches!(note, Note::BecameCandidate { .. }));
+    let mut since_election = aftermath.notes().skip_while(|(_, note)| **note != Note::BecameLeader { term });
+    since_election.find(|(id, note)| **note == Note::SteppedDown { term } && !has_stood(*id)).map(|(id, _)| id)
 }
 
 /// A server that campaigned in vain before a heal, while others kept their leader, and whose term ended that leader's.

@@ -3,7 +3,7 @@
 use crate::Mode;
 use crate::outlook::{needed, outlook};
 use crate::protocol::Voting;
-use crate::protocol::majority::{Majority, Note};
+use crate::protocol::majority::{Majority, Node, Note};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, What};
 use kit::session::Aftermath;
@@ -33,6 +33,15 @@ fn latest_vote(it: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Opti
             What::Replied { reply: None, .. } => ending = Some((vote.take(), None)),
             _ => {}
         }
+    }
+    let client = aftermath.world.node(it.client_id()).and_then(Majority::node_of);
+    let waits = matches!(client, Some(Node::Client(client)) if client.waiting.is_some());
+    if waits && ending.is_none() && aftermath.dropped.is_some() {
+        return Some(say!(
+            lang,
+            "The client still waits. It needs the voter's output, and that needs {need} of {all} answers.",
+            "客户端仍在等待。它需要表决器的输出，而表决器需要 {all} 个答案中的 {need} 个。"
+        ));
     }
     Some(match ending? {
         (Some(Note::Voted { votes, .. }), Some(true)) => say!(

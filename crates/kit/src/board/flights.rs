@@ -139,10 +139,13 @@ impl Board {
         places
     }
 
-    /// Moves labels that pass each other or a button up and down, until all can be read.
+    /// Keeps labels within the stage's width, and moves those that pass each other or a button up and down.
     pub fn separate(&self, places: &mut [Point]) {
         let moving = self.couriers.iter().enumerate().filter(|(_, it)| it.look.has_words() && it.rest.is_none());
         let labels: Vec<(usize, Point)> = moving.map(|(index, it)| (index, it.look.size())).collect();
+        for (index, size) in &labels {
+            places[*index].x = within(places[*index].x, size.x / 2.0, self.size.x - size.x / 2.0);
+        }
         // Parting two labels may push one onto a third.
         for _ in 0..3 {
             for (k, (one, size)) in labels.iter().enumerate() {
