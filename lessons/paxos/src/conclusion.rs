@@ -30,8 +30,8 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
         if *ballot == vote.ballot && others >= promises {
             return say!(
                 lang,
-                "{others} other acceptors promised, and {promises} are enough. So {value} is chosen.",
-                "另有 {others} 个接受者作出了承诺，而 {promises} 个就够，所以{value} 已被选定。"
+                "{others} other acceptors promised, and {promises} are enough. The vote that followed chose {value}.",
+                "另有 {others} 个接受者作出了承诺，而 {promises} 个就够。随后的投票选定了{value}。"
             );
         }
     }
