@@ -82,7 +82,7 @@ impl Lesson for This {
         "Get every post to every member of a group, and show it in FIFO, causal or total order.",
         "把每个帖子送到群里的每个成员，并按 FIFO、因果序或全序显示。",
     );
-    const QUESTION: Text = Text::new("Why does the answer arrive before the question?", "回答为什么比问题先到？");
+    const QUESTION: Text = Text::new("Can an answer appear before its question?", "回答会比问题先出现吗？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const SPEED_MILLI: u32 = 40;

@@ -88,7 +88,7 @@ impl Lesson for This {
         "不让缓存一直留着旧值，也不让未命中的请求压垮数据库。",
     );
     const QUESTION: Text =
-        Text::new("The price has changed. Why does the cache keep the old one?", "价格已经改了，缓存为何还留着旧的？");
+        Text::new("The price has changed. Will the cache keep the old one?", "价格已经改了，缓存会留着旧的吗？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const SPEED_MILLI: u32 = 50;

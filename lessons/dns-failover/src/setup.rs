@@ -121,7 +121,7 @@ impl Lesson for This {
         "Move users to another site by changing a DNS record, and measure how long caches keep sending them to the old one.",
         "修改一条 DNS 记录，把用户引向另一个站点，并测量缓存还会把他们送往旧站点多久。",
     );
-    const QUESTION: Text = Text::new("The backup is ready. Why does nobody come?", "备用站点已就绪，用户为何不来？");
+    const QUESTION: Text = Text::new("The backup is ready. Will users find it?", "备用站点已就绪，用户找得到吗？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const ROLES: &'static [Role] = &[

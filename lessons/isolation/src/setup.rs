@@ -84,7 +84,7 @@ impl Lesson for This {
         "让多个事务在同一个数据库中交错执行，看看快照和锁能防止什么，代价又是什么。",
     );
     const QUESTION: Text =
-        Text::new("Both deposits were confirmed. Why did only one arrive?", "两笔存款都已确认，为何只到账一笔？");
+        Text::new("Why can a deposit vanish at the read-committed level?", "在读已提交级别下，存款为何会丢失？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const SPEED_MILLI: u32 = 60;

@@ -90,7 +90,7 @@ impl Lesson for This {
         "像 Kafka 那样把队列的消息存进复制的日志，并让每条消息只生效一次。",
     );
     const QUESTION: Text =
-        Text::new("The queue said “saved”. Where did the message go?", "队列说“已保存”，消息去哪了？");
+        Text::new("Why can a queue with early confirmation lose a message?", "提前确认的队列为何会丢消息？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const ROLES: &'static [Role] = &[Role::new(0, "leader", Text::new("the leader", "领导者"))];

@@ -126,7 +126,7 @@ impl Lesson for PrimaryBackupLesson {
         "Copy every write to a backup, let it take over when the primary fails, and stop the old primary from writing.",
         "把每次写入复制到备份，在主节点故障时接管，并阻止旧的主节点继续写入。",
     );
-    const QUESTION: Text = Text::new("The backup takes over. Which writes are lost?", "备份接管之后，哪些写入会丢失？");
+    const QUESTION: Text = Text::new("The backup takes over. Are any writes lost?", "备份接管之后，会有写入丢失吗？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const ROLES: &'static [Role] = &[Role::new(0, "primary", Text::new("the primary", "主节点"))];

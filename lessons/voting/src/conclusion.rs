@@ -5,7 +5,7 @@ use crate::outlook::{needed, outlook};
 use crate::protocol::Voting;
 use crate::protocol::majority::{Majority, Node, Note};
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, What};
+use engine::sim::{Input, NodeId, What};
 use kit::session::Aftermath;
 
 pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> String {
@@ -37,6 +37,15 @@ fn latest_vote(it: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Opti
     let client = aftermath.world.node(it.client_id()).and_then(Majority::node_of);
     let waits = matches!(client, Some(Node::Client(client)) if client.waiting.is_some());
     if waits && ending.is_none() && aftermath.dropped.is_some() {
+        let round = aftermath.world.slot(it.client_id())?.disk.majority.rounds;
+        let voter = Majority::node(aftermath.world, NodeId(all));
+        if matches!(voter, Some(Node::Voter(voter)) if voter.round == round && voter.output.is_some()) {
+            return Some(say!(
+                lang,
+                "The client still waits: the voter has decided, but its output has not arrived. A lost output is not sent again.",
+                "客户端仍在等待：表决已经结束，但输出还没有送到。输出一旦丢失，就不会重发。"
+            ));
+        }
         return Some(say!(
             lang,
             "The client still waits. It needs the voter's output, and that needs {need} of {all} answers.",

@@ -88,11 +88,11 @@ const NO_SEARCH: &[Setting] = &[(RULE, Rule::value(0, 1 << 4))];
 fn playground() -> Playground<Bank> {
     let search = Safeguard::new(
         (
-            Text::new("Roll back together", "一起回滚"),
+            Text::new("Joint rollback", "联合回滚方式"),
             // A periodic checkpoint would soon save the payment.
             given!["gap_ms" = 30_000],
         ),
-        (Text::new("Roll back alone", "独自回滚"), NO_SEARCH),
+        (Text::new("Solo rollback", "单独回滚方式"), NO_SEARCH),
     );
     let scene = Text::new(
         "Three processes hold 10 coins each. A crashed one returns to its checkpoint, a saved state. \

@@ -172,8 +172,8 @@ fn who_served(world: &World<Ch>, records: &[Record<Ch>]) -> Option<usize> {
 /// A key is read after its owner has crashed, with three copies or one.
 pub fn playground() -> Playground<Ch> {
     let copies = Safeguard::new(
-        (Text::new("With three copies", "存三份"), given!["replicas" = 3]),
-        (Text::new("With one copy", "只存一份"), given!["replicas" = 1]),
+        (Text::new("With three copies", "三个副本"), given!["replicas" = 3]),
+        (Text::new("With one copy", "一个副本"), given!["replicas" = 1]),
     );
     let scene = Text::new(
         "The key k1 is stored on its owner. With three copies, the next two nodes clockwise on the ring store it too.",

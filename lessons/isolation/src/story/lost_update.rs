@@ -64,7 +64,7 @@ const RETRIED_MS: u64 = 1_050;
 fn playground() -> Playground<Isolation> {
     let level = Safeguard::new(
         (Text::new("Snapshot isolation", "快照隔离"), given!["idle_ms" = 0]),
-        (Text::new("Read committed", "读已提交"), given!["idle_ms" = 0, "level" = "read-committed"]),
+        (Text::new("Read-committed level", "读已提交级别"), given!["idle_ms" = 0, "level" = "read-committed"]),
     );
     let scene = Text::new(
         "C1 is depositing 10 in account x. It has read the balance, 50, and is paused before it can write 60. With snapshot isolation, DB refuses a write to an account that has changed meanwhile. With read committed, it does not check.",

@@ -135,8 +135,8 @@ const FAIR_SHARE: u16 = 10;
 /// A server that fails at once looks idle, and attracts requests until its answers are checked.
 fn playground() -> Playground<Balancing> {
     let check = Safeguard::new(
-        (Text::new("Checks answers too", "也检查真实答复"), given!["mode" = "health"]),
-        (Text::new("Trusts probes alone", "只相信探测"), given!["variant" = "black-hole"]),
+        (Text::new("Probes and answers", "探测加答复检查"), given!["mode" = "health"]),
+        (Text::new("Probes only", "仅有探测"), given!["variant" = "black-hole"]),
     );
     let scene = Text::new(
         "The balancer picks the least busy server. Its probes ask “are you alive?”. It can also check real answers for errors.",

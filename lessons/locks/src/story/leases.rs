@@ -114,8 +114,8 @@ const W2: NodeId = NodeId(3);
 
 fn playground() -> Playground<Locks> {
     let tokens = Safeguard::new(
-        (Text::new("Tokens checked", "检查令牌"), &[]),
-        (Text::new("Tokens ignored", "不检查令牌"), given!["variant" = "no-token"]),
+        (Text::new("Tokens checked", "有令牌检查"), &[]),
+        (Text::new("Tokens ignored", "无令牌检查"), given!["variant" = "no-token"]),
     );
     let scene = Text::new(
         "W1 holds the lock and is adding 1 to a stored number. Each new holder gets a higher token, \

@@ -134,8 +134,8 @@ const DELAY_MAX_MS: u64 = 30;
 /// A slow clock puts a receipt before its payment, and Lamport times mend that if receivers adopt them.
 fn playground() -> Playground<Clocks> {
     let rule = Safeguard::new(
-        (Text::new("Uses the payer's number", "参考付款方的编号"), &[]),
-        (Text::new("Ignores the payer's number", "忽略付款方的编号"), given!["variant" = "receive-ignored"]),
+        (Text::new("Payer's number used", "付款方编号被采用"), &[]),
+        (Text::new("Payer's number ignored", "付款方编号被忽略"), given!["variant" = "receive-ignored"]),
     );
     let scene = Text::new(
         "B2's clock is a second behind. Banks also number their events: Lamport time. A receiver should pick a number above the payer's.",

@@ -104,8 +104,8 @@ const RESUMED_MS: u64 = 1_300;
 
 fn playground() -> Playground<MapReduce> {
     let rename = Safeguard::new(
-        (Text::new("Write, then rename", "先写再重命名"), &[]),
-        (Text::new("Write directly", "直接写入"), given!["variant" = "direct-write"]),
+        (Text::new("A temporary file", "有临时文件"), &[]),
+        (Text::new("No temporary file", "无临时文件"), given!["variant" = "direct-write"]),
     );
     let scene = Text::new(
         "The workers count words. W3 has just begun the task that adds up blue and green, for file 2. It can append to that file directly, or write a temporary file and rename it at the end.",

@@ -108,12 +108,12 @@ const HEALED_MS: u64 = 2_000;
 
 fn playground() -> Playground<MessageLog> {
     let waiting = Safeguard::new(
-        (Text::new("Wait for the copies", "等待副本"), &[]),
-        (Text::new("Confirm at once", "立即确认"), given!["variant" = "acks-one"]),
+        (Text::new("Late confirmation", "复制后确认的队列"), &[]),
+        (Text::new("Early confirmation", "提前确认的队列"), given!["variant" = "acks-one"]),
     );
     let scene = Text::new(
-        "The producer P sends messages to the leader B1, and B2 and B3 copy them. B1 can say “saved” at once, or wait for those copies. K replaces a leader that it cannot hear.",
-        "生产者 P 把消息发给领导者 B1，B2 和 B3 负责复制。B1 可以立即回答“已保存”，也可以等副本到位再回答。K 收不到领导者的消息时，会另选一个。",
+        "The producer P sends messages to the leader B1, and B2 and B3 copy them. B1 can say “saved” early, before those copies exist, or late, after them. K replaces a leader that it cannot hear.",
+        "生产者 P 把消息发给领导者 B1，B2 和 B3 负责复制。B1 可以提前回答“已保存”，也可以等副本到位再回答。K 收不到领导者的消息时，会另选一个。",
     );
     let send = Do(|world: &World| Some(ask(world.protocol().producer(), &Request::Send)));
     Playground::new(waiting, Micros::from_ms(SENT_MS), outcome, explain)

@@ -174,8 +174,8 @@ fn what_becomes(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Op
 /// The way from the users to healthy servers breaks, which only the users' numbers show.
 fn playground() -> Playground<Monitoring> {
     let watch = Safeguard::new(
-        (Text::new("Watches users too", "也看用户"), &[]),
-        (Text::new("Watches servers only", "只看服务器"), given!["variant" = "servers-only"]),
+        (Text::new("Users watched too", "用户也受监控"), &[]),
+        (Text::new("Only servers watched", "仅服务器受监控"), given!["variant" = "servers-only"]),
     );
     let scene = Text::new(
         "The monitor checks that each server answers it. It can also watch how many of the users' requests fail.",

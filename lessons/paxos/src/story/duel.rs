@@ -161,8 +161,8 @@ fn first_try<const PROPOSER: u16>(id: &'static str) -> Prediction<Paxos> {
 
 fn playground() -> Playground<Paxos> {
     let wait = Safeguard::new(
-        (Text::new("Wait a random time", "随机等待"), given!["story" = "duel", "nodes" = 3, "backoff_ms" = 4]),
-        (Text::new("Retry at once", "立即重试"), given!["backoff_ms" = 0]),
+        (Text::new("Random waits", "有随机等待"), given!["story" = "duel", "nodes" = 3, "backoff_ms" = 4]),
+        (Text::new("Immediate retries", "无等待"), given!["backoff_ms" = 0]),
     );
     let scene = Text::new(
         "P1 and P2 want different values. Acceptors refuse an attempt (ballot) once they have seen a higher one. Its proposer then tries again.",

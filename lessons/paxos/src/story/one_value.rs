@@ -194,8 +194,8 @@ const RACE_MS: u64 = 100;
 /// Two buyers want one seat, and the later one adopts the value that was accepted, or ignores it.
 fn playground() -> Playground<Paxos> {
     let adoption = Safeguard::new(
-        (Text::new("Adopt earlier votes", "沿用已接受的值"), &[]),
-        (Text::new("Ignore earlier votes", "无视已接受的值"), given!["variant" = "votes-ignored"]),
+        (Text::new("Earlier votes adopted", "已接受的值被沿用"), &[]),
+        (Text::new("Earlier votes ignored", "已接受的值被忽略"), given!["variant" = "votes-ignored"]),
     );
     let scene = Text::new(
         "Value 1 gives P1 the seat; value 2 gives it to P2. Five acceptors vote. Before proposing, a buyer asks them about earlier votes.",

@@ -103,8 +103,8 @@ const DECIDED_MS: u64 = 1_700;
 
 fn playground() -> Playground<Pbft> {
     let votes = Safeguard::new(
-        (Text::new("With votes", "投票"), &[]),
-        (Text::new("Without votes", "不投票"), given!["votes" = "off"]),
+        (Text::new("With votes", "有投票"), &[]),
+        (Text::new("Without votes", "无投票"), given!["votes" = "off"]),
     );
     let scene = Text::new(
         "Four replicas must execute the same one of two requests, A or B. R1 leads, and proposes one. The others can simply obey, or first vote, by telling each other what R1 said.",

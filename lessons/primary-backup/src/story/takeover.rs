@@ -64,8 +64,8 @@ const NEW: Value = 2;
 fn playground() -> Playground<Store> {
     // A quick takeover keeps the wait for the outcome short.
     let waiting = Safeguard::new(
-        (Text::new("Wait for the backup", "等待备份"), given!["dead_pings" = 3]),
-        (Text::new("Confirm at once", "立即确认"), given!["wait" = "none", "ship_ms" = 1_000]),
+        (Text::new("Confirmed after backup", "同步备份"), given!["dead_pings" = 3]),
+        (Text::new("Confirmed at once", "异步备份"), given!["wait" = "none", "ship_ms" = 1_000]),
     );
     let scene = Text::new(
         "Both servers start with x=1. The primary can wait for the backup before confirming a write, or confirm at once and copy later.",

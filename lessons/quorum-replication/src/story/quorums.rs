@@ -112,8 +112,8 @@ const C2: NodeId = NodeId(4);
 fn playground() -> Playground<Quorums> {
     // Comparing copies in the background would repair S3 before a slow learner reads.
     let overlap = Safeguard::new(
-        (Text::new("Read two copies", "读两个副本"), given!["story" = "overlap", "compare_ms" = 0]),
-        (Text::new("Read one copy", "只读一个副本"), given!["r" = 1]),
+        (Text::new("Two copies per read", "双副本读取"), given!["story" = "overlap", "compare_ms" = 0]),
+        (Text::new("One copy per read", "单副本读取"), given!["r" = 1]),
     );
     let scene = Text::new(
         "Three copies start as x=7, version 1. S1 cannot reach S3. A write needs two copies. A read can compare two, or trust one.",

@@ -126,10 +126,10 @@ const REPLACE_AND_READ: &[Move<Raft>] = &[
 fn playground() -> Playground<Raft> {
     let check = Safeguard::new(
         (
-            Text::new("Ask a majority first", "先询问多数派"),
+            Text::new("With a majority check", "有多数派确认"),
             given!["story" = "reads", "clients" = 2, "reads" = "index"],
         ),
-        (Text::new("Answer at once", "立即答复"), given!["variant" = "reads-unconfirmed"]),
+        (Text::new("Without a check", "无多数派确认"), given!["variant" = "reads-unconfirmed"]),
     );
     let scene = Text::new(
         "S1 leads, and x = 1. Before it answers a read, a leader can ask a majority whether it still leads.",

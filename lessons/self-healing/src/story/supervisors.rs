@@ -152,8 +152,8 @@ fn has_restarted(world: &System, records: &Records) -> Option<bool> {
 
 fn playground() -> Playground<Healing> {
     let check = Safeguard::new(
-        (Text::new("Checks only the worker", "只检查进程自身"), given!["mode" = "probes"]),
-        (Text::new("Checks the database too", "连数据库一起检查"), given!["variant" = "dependency-in-liveness"]),
+        (Text::new("Only worker checked", "检查仅含进程自身"), given!["mode" = "probes"]),
+        (Text::new("Database checked too", "检查包含数据库"), given!["variant" = "dependency-in-liveness"]),
     );
     let scene = Text::new(
         "K restarts a worker that keeps failing its “alive?” check. That check should test only the worker, not the database that it needs.",

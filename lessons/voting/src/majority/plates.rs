@@ -161,11 +161,17 @@ fn voter(majority: &Majority, world: &World, id: NodeId, seen: &Voter, lang: Lan
             (lang.pick("must agree", "需要一致"), votes)
         }
     };
-    let output = said(majority, world, id, seen.round).map(|said| match said {
+    // A lost output leaves no trace, but a sound voter has sent what it decided.
+    let is_sound = majority.voter_fault_ppm == 0 && !lies(world, id);
+    let output = said(majority, world, id, seen.round).or(seen.output.filter(|_| is_sound)).map(|said| match said {
         Output::Value(value) if seen.output == Some(said) => vec![chip(value)],
         _ => judged(said, false, lang),
     });
-    let output = output.unwrap_or_else(nothing);
+    let is_silent = world.slot(id).is_some_and(|slot| slot.lie == protocol::majority::lies::SILENT);
+    let output = output.unwrap_or_else(|| match seen.output {
+        Some(_) if !is_silent => vec![Piece::Words(say!(lang, "unknown", "未知"))],
+        _ => nothing(),
+    });
     facts.show(Fact::new("answers", lang.pick("counted", "计入"), answers));
     facts.show(Fact::new("majority", label, votes));
     facts.show(Fact::new("output", lang.pick("output", "输出"), output));

@@ -11,7 +11,7 @@ impl Worded for Majority {
     #[rustfmt::skip]
     const LIES: Lies = Lies(&[
         ("wrong", lies::WRONG, Text::new("give a wrong answer", "给出错误答案")),
-        ("alike", lies::ALIKE, Text::new("give the same wrong answer as the others", "与其他出错者给出相同的错误答案")),
+        ("alike", lies::ALIKE, Text::new("give an answer that is too high by 1", "给出偏大 1 的答案")),
         ("silent", lies::SILENT, Text::new("say nothing", "不作声")),
         ("split", lies::SPLIT, Text::new("give only the first voter the right answer", "只给第一个表决器正确答案")),
     ]);

@@ -154,8 +154,8 @@ fn came_out(world: &World, records: &[Record]) -> Option<usize> {
 /// The commander lies to three lieutenants, who compare their orders or just obey.
 fn playground() -> Playground<Voting> {
     let reports = Safeguard::new(
-        (Text::new("Compare orders", "互相转告命令"), given!["mode" = "byzantine"]),
-        (Text::new("Just obey", "直接服从"), given!["variant" = "one-round-short"]),
+        (Text::new("Orders compared", "副官互相转告"), given!["mode" = "byzantine"]),
+        (Text::new("Blind obedience", "副官直接服从"), given!["variant" = "one-round-short"]),
     );
     let scene = Text::new(
         "G1 commands three lieutenants, who must all attack or all retreat. Comparing orders means reporting them to each other and following the majority.",

@@ -169,7 +169,7 @@ const CLIENT: NodeId = NodeId(4);
 fn playground() -> Playground<Voting> {
     let vote = Safeguard::new(
         (Text::new("Majority decides", "多数表决"), &[]),
-        (Text::new("First answer decides", "采用最先到的答案"), given!["variant" = "first-answer"]),
+        (Text::new("First answer decides", "先到的答案胜出"), given!["variant" = "first-answer"]),
     );
     let scene = Text::new(
         "Three computers, the modules, do the same calculation. M1 answers first. The voter picks one answer for the client; two alike are a majority.",
@@ -202,6 +202,9 @@ fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
         return Outcome::neutral(say!(lang, "nothing was computed", "没有进行计算"));
     };
     for record in &played.records[asked..] {
+        if matches!(record.what, What::Replied { reply: None, .. }) {
+            return Outcome::neutral(say!(lang, "no result arrived", "没有等到结果"));
+        }
         if let What::Noted { note, .. } = &record.what
             && let Some(&Note::Used { output, right, .. }) = Majority::note_of(note)
         {

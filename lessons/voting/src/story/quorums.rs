@@ -211,8 +211,8 @@ const CLIENT: NodeId = NodeId(5);
 /// Two copies miss an update and then answer first. A read waits for three answers, or for two.
 fn playground() -> Playground<Voting> {
     let overlap = Safeguard::new(
-        (Text::new("Read 3 of 5", "读 3 个副本"), given!["mode" = "quorum"]),
-        (Text::new("Read 2 of 5", "读 2 个副本"), given!["r" = 2]),
+        (Text::new("3 of 5 copies per read", "三副本读取"), given!["mode" = "quorum"]),
+        (Text::new("2 of 5 copies per read", "双副本读取"), given!["r" = 2]),
     );
     let scene = Text::new(
         "Five copies store x. An update needs three. A read takes the newest of its first answers. The fastest copies, S4 and S5, have crashed.",

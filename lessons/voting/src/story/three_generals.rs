@@ -154,10 +154,10 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
 fn playground() -> Playground<Voting> {
     let tie = Safeguard::new(
         (
-            Text::new("In ties, retreat", "平票就撤退"),
+            Text::new("A tie means retreat", "平票算撤退"),
             given!["mode" = "byzantine", "story" = "three-generals", "generals" = 3],
         ),
-        (Text::new("In ties, obey G1", "平票听 G1 的"), given!["variant" = "tie-keeps-own"]),
+        (Text::new("G1's order breaks ties", "平票以 G1 为准"), given!["variant" = "tie-keeps-own"]),
     );
     let scene = Text::new(
         "G1 commands; G2 and G3 compare his orders. The loyal must act alike, and obey a loyal commander. Try each traitor.",

@@ -4,6 +4,7 @@
 mod assumptions;
 mod experiments;
 mod fuzz;
+mod lost_output;
 mod paper;
 mod three_generals;
 mod tracks;

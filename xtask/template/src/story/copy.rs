@@ -104,8 +104,8 @@ const ARRIVED_MS: u64 = 250;
 fn playground() -> Playground<MyProtocol> {
     // The switch replays the learner's acts with the other side's settings.
     let check = Safeguard::new(
-        (Text::new("With the check", "检查数字"), &[]),
-        (Text::new("Without the check", "不检查数字"), given!["variant" = "takes-all"]),
+        (Text::new("With the check", "有数字检查"), &[]),
+        (Text::new("Without the check", "无数字检查"), given!["variant" = "takes-all"]),
     );
     // The scene says what the safeguard is, and is true on both sides.
     let scene = Text::new(
