@@ -133,10 +133,24 @@ fn database_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
     facts.inspect(|| [row(lang.pick("commits", "提交次数"), stored(world).stamp.to_string(), true)]);
 }
 
+/// What the database has read for a client that has not received the answer yet.
+fn awaited(world: &World, id: NodeId) -> Option<(Key, i64)> {
+    match (client(world, id)?.sent?, database(world)?.answers[id.index()]?) {
+        ((asked, Statement::Get(key)), (answered, Answer::Value(value))) if asked == answered => Some((key, value)),
+        _ => None,
+    }
+}
+
 /// A transaction's uncommitted writes, or before the first of those, what it has read.
-fn progress(world: &World, Transaction { writes, reads, .. }: &Transaction, lang: Lang) -> Option<Vec<Piece>> {
+fn progress(world: &World, transaction: &Transaction, lang: Lang) -> Option<Vec<Piece>> {
+    let Transaction { writes, reads, .. } = transaction;
     let read = Key::ALL
         .map(|key| reads.iter().rfind(|it| it.0 == key).map(|(_, stamp)| stored(world).as_of(key, *stamp).value));
+    if let Some((key, value)) = awaited(world, transaction.client).filter(|_| *writes == [None; 3]) {
+        let others = Key::ALL.into_iter().zip(read).filter(|it| it.0 != key);
+        let received = others.filter_map(|(key, value)| Some(chip(key, value?)));
+        return Some(received.chain([Piece::Words(say!(lang, "awaits", "待收")), chip(key, value)]).collect());
+    }
     let (verb, values) = [(lang.pick("wrote", "写了"), *writes), (lang.pick("read", "读到"), read)]
         .into_iter()
         .find(|it| it.1 != [None; 3])?;

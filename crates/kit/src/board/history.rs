@@ -60,6 +60,23 @@ fn columns(operations: &[Operation]) -> Vec<RangeInclusive<usize>> {
     all
 }
 
+/// The words of a bar in a crowded history: the verb, and below it the rest.
+fn two_lines(words: &str) -> (&str, &str) {
+    words.split_once(' ').unwrap_or((words, ""))
+}
+
+/// The edges of columns that are only as wide as their words in two lines.
+fn narrow_edges(operations: &[Operation], spans: &[RangeInclusive<usize>], font: Font) -> Vec<f64> {
+    let mut edges: Vec<f64> = vec![0.0];
+    for (operation, span) in operations.iter().zip(spans) {
+        let ((verb, rest), column) = (two_lines(&operation.words), *span.start());
+        let end = edges[column] + f64::max(font.width(verb), font.width(rest)) + 5.0;
+        edges.resize(column + 2, 0.0);
+        edges[column + 1] = f64::max(edges[column + 1], end);
+    }
+    edges
+}
+
 fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Room, lang: Lang) -> (String, String) {
     let Some(zone) = layout.history.filter(|zone| zone.size.x > 0.0 && !history.clients.is_empty()) else {
         return Default::default();
@@ -73,8 +90,14 @@ fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Room, lang
     let is_roomy = !layout.is_tall() && spans.iter().all(|span| *span.end() < fitting(Font::bold(16.0)));
     let font = Font::bold(if is_roomy { 16.0 } else { layout.letters });
     let (count, heading) = (fitting(font), if layout.is_tall() { 0.0 } else { 30.0 });
-    let row = f64::min((zone.size.y - heading - 22.0) / history.clients.len() as f64, ROW_MAX);
-    let panel = Area { size: at(zone.size.x, heading + row * history.clients.len() as f64 + 22.0), ..zone };
+    let row_above = |foot: f64| f64::min((zone.size.y - heading - foot) / history.clients.len() as f64, ROW_MAX);
+    // Early operations explain the later ones. So before any scrolls away, bars get two lines, even at the axis's cost.
+    let (used, two_high) = (spans.last().map_or(0, |span| span.end() + 1), 2.0 * font.size + 3.0);
+    let is_crowded = used > count && row_above(0.0) >= two_high;
+    let has_axis = !is_crowded || row_above(22.0) >= two_high;
+    let foot = if has_axis { 22.0 } else { 6.0 };
+    let (row, small) = (row_above(foot), Font::plain(layout.letters));
+    let panel = Area { size: at(zone.size.x, heading + row * history.clients.len() as f64 + foot), ..zone };
     let (left, top, right) = (corner(panel).x + 6.0, corner(panel).y + heading, corner(panel).x + panel.size.x - 6.0);
     svg.rect("history", grown(panel, -1.0), 11.0);
     if heading > 0.0 {
@@ -89,21 +112,34 @@ fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Room, lang
         svg.path("lane__line", &segment(at(left + NAMES, middle(*id)), at(right, middle(*id))));
     }
     let width = (right - left - NAMES) / count as f64;
-    let first = spans.iter().map(|span| (span.end() + 1).saturating_sub(count)).max().unwrap_or(0);
+    let narrow = narrow_edges(&history.operations, &spans, small);
+    let edge = |column: usize| if is_crowded { narrow[column] } else { column as f64 * width };
+    let first = (0..used).take_while(|column| edge(used) - edge(*column) > right - left - NAMES + 2.0).count();
+    let height = f64::max(row * 0.8, if is_crowded { two_high } else { 0.0 });
     for (operation, span) in history.operations.iter().zip(&spans).filter(|(_, span)| *span.end() >= first) {
-        let (from, to) = (span.start().saturating_sub(first) as f64, (span.end() + 1 - first) as f64);
-        let bar = area(left + NAMES + from * width, middle(operation.client), (to - from) * width - 2.0, row * 0.8);
+        let (from, to) = (edge(first.max(*span.start())), edge(span.end() + 1));
+        let bar = area(left + NAMES + from - edge(first), middle(operation.client), to - from - 2.0, height);
         svg.open(&tinted(if operation.answered.is_some() { "chip" } else { "chip chip--open" }, operation.tint));
         svg.rect("", bar, 5.0);
-        svg.centred("", bar.at, font, &operation.words);
+        let (verb, rest) = two_lines(&operation.words);
+        if is_crowded && !rest.is_empty() {
+            svg.centred("", at(bar.at.x, bar.at.y - small.size / 2.0), small, verb);
+            svg.centred("", at(bar.at.x, bar.at.y + small.size / 2.0), small, rest);
+        } else {
+            svg.centred("", bar.at, if is_crowded { small } else { font }, &operation.words);
+        }
         svg.close();
         let name = &scene.nodes[operation.client.index()].name;
         spoken += &[name.as_str(), " ", &operation.words, lang.pick(". ", "。")].concat();
     }
-    let (small, y) = (Font::plain(layout.letters), corner(panel).y + panel.size.y - 11.0);
-    let axis = if first > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
-    let begin = at(left + NAMES + svg.words("lane__name", at(left + NAMES, y), small, axis) + 6.0, y);
-    svg.path("history__axis", &(segment(begin, at(right - 4.0, y)) + &head(begin, at(right - 2.0, y), 8.0)));
+    if has_axis {
+        let y = corner(panel).y + panel.size.y - 11.0;
+        let axis = if first > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
+        let begin = at(left + NAMES + svg.words("lane__name", at(left + NAMES, y), small, axis) + 6.0, y);
+        svg.path("history__axis", &(segment(begin, at(right - 4.0, y)) + &head(begin, at(right - 2.0, y), 8.0)));
+    } else if first > 0 {
+        svg.words("lane__name", at(left + 14.0, top + 3.0 + row), small, "…");
+    }
     room.taken.push(panel);
     room.read(&mut svg);
     (svg.text, spoken)
@@ -121,6 +157,14 @@ mod tests {
             ..Operation::new(NodeId(client), RecordId(called), (String::new(), Tint::NEUTRAL))
         };
         assert_eq!(columns(&Vec::from_iter(calls.iter().map(operation))), expected);
+    }
+
+    #[test]
+    fn two_deposits_and_a_retry_fit_a_phone() {
+        let words = ["get x=50", "get x=50", "put x=70", "commit", "conflict", "get x=70", "put x=80", "commit"];
+        let operations = words.map(|it| Operation::new(NodeId(0), RecordId(0), (it.to_owned(), Tint::NEUTRAL)));
+        let edges = narrow_edges(&operations, &columns(&operations), Font::plain(13.0));
+        assert!(edges[8] <= 0.96 * 375.0 - 12.0 - NAMES, "{edges:?}");
     }
 
     #[test]

@@ -233,7 +233,7 @@ fn breaker(client: &Client, lang: Lang) -> Fact {
             Some(BreakerState::Closed) if is_tested => {
                 Piece::Good(say!(lang, "tests pass: closed", "试探成功，已闭合"))
             }
-            Some(BreakerState::Closed) => Piece::Good(say!(lang, "closed: calls pass", "闭合：正常调用")),
+            Some(BreakerState::Closed) => Piece::Good(say!(lang, "allows calls", "允许调用")),
             None => Piece::Words(NOBODY.to_owned()),
         }],
     )
@@ -254,7 +254,7 @@ fn errand(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), client: &Cli
     let breaker = breaker(client, lang);
     let wants = lang.pick("wants to", "要办的事");
     let Some(op) = client.ops.first() else {
-        let idle = || Fact::words("wish", wants, lang.pick("do nothing now", "暂时没有"));
+        let idle = || Fact::words("wish", lang.pick("waiting for", "待办请求"), lang.pick("nothing", "无"));
         let mut facts = vec![handed_over(world, id, lang).unwrap_or_else(idle), breaker];
         if is_open(client) {
             let why = lang.pick("too many failures", "失败太多");
