@@ -165,6 +165,9 @@ pub(super) struct RunArgs {
     /// Print the clients' requests and answers, one request per line, and whether they are linearizable.
     #[arg(long)]
     pub history: bool,
+    /// Print what happened after each fault, in the sentences of the page.
+    #[arg(long)]
+    pub explain: bool,
     /// Print the run as a script that replays it.
     #[arg(long)]
     pub print_script: bool,
@@ -173,7 +176,7 @@ pub(super) struct RunArgs {
     /// it as a file, do not paste it)
     /// or otlp (spans for Jaeger).
     #[arg(long, value_name = "FORMAT", value_parser = parse_format,
-          conflicts_with_all = ["trace", "history", "print_script", "json"])]
+          conflicts_with_all = ["trace", "history", "explain", "print_script", "json"])]
     pub export: Option<Format>,
     /// With `--export edn`: only this key's history, as that of a single register. Knossos's command line needs
     /// this, because it does not read values of the form [KEY VALUE].

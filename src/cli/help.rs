@@ -76,6 +76,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ),
     ("run", "export", "把这次运行输出为其他工具的格式，不输出别的：csv 和 json 含全部事件；edn 是 Jepsen 写法的客户端历史（netsplit lin 能读）；mermaid 是时序图；shiviz 是带向量时钟的日志（请上传文件，不要粘贴）；otlp 是供 Jaeger 使用的跨度。"),
     ("run", "key", "与 `--export edn` 一起用：只输出这个键的历史，写成单个寄存器的历史。Knossos 的命令行不认 [键 值] 形式的值，需要这个选项。"),
+    ("run", "explain", "用网页上的句子，输出每个故障之后发生的事。"),
     ("run", "print_script", "把这次运行输出为可以重放的脚本。"),
     ("fuzz", "lesson", "课程名称，或 `all`。"),
     (

@@ -6,7 +6,7 @@ use super::offers::Advised;
 use super::output::{Colour, Output, padded};
 use super::untaken;
 use super::words::{file_words, lang, say};
-use super::{Failure, Outcome, export, json, linear, select, warn};
+use super::{Failure, Outcome, explain, export, json, linear, select, warn};
 use crate::checks::{Kind, Verdict};
 use crate::homework::code::carries_code;
 use crate::i18n::{Lang, Text};
@@ -81,12 +81,12 @@ pub(super) fn refuse_code(link: &str) -> Result<(), Failure> {
     )))
 }
 
-/// A printed script must be playable, so only JSON can hold a trace or a history beside it.
+/// A printed script must be playable, so only JSON can hold a trace, a history or an account beside it.
 fn refuse_mixed_output(args: &RunArgs) -> Result<(), Failure> {
-    if !args.print_script || args.json || !(args.trace || args.history) {
+    let options = [("--trace", args.trace), ("--history", args.history), ("--explain", args.explain)];
+    let Some((option, _)) = options.into_iter().find(|(_, is_on)| *is_on && args.print_script && !args.json) else {
         return Ok(());
-    }
-    let option = if args.trace { "--trace" } else { "--history" };
+    };
     Err(Failure::Input(say!(
         "`{option}` cannot be used with `--print-script`; leave one out, or add `--json` to get both",
         "`{option}` 不能和 `--print-script` 一起用；请去掉一个，或加上 `--json` 同时输出两者"
@@ -161,6 +161,11 @@ fn report(session: &dyn Session, args: &RunArgs, output: &mut Output) -> Result<
     if args.history {
         for operation in session.history(usize::MAX, lang()) {
             output.line(&history_line(&operation))?;
+        }
+    }
+    if args.explain {
+        for line in explain::lines(session) {
+            output.line(&line)?;
         }
     }
     for line in summary(session) {
@@ -311,6 +316,9 @@ fn report_json(session: &dyn Session, args: &RunArgs) -> Value {
         value["history"] = json::history(session);
         let linearity = linear::linearity(session);
         value["linearizable"] = linearity.as_ref().map_or(Value::Null, linear::json);
+    }
+    if args.explain {
+        value["account"] = explain::json(session);
     }
     if args.print_script {
         value["script"] = json::script(session).into();

@@ -21,15 +21,25 @@ tables! {
     delay_next: "delay the next", "推迟下一条";
     copy_next: "duplicate the next", "复制下一条";
 
+    // The foot of the stage
+    in_flight: "List of the messages in flight", "在途消息列表";
+    all_in_flight: "The whole list ({0})", "完整列表（{0}）";
+    none_in_flight: "No message is in flight.", "没有在途的消息。";
+    only_periodic: "Only periodic messages are in flight.", "在途的只有周期性消息。";
+    state: "State", "状态";
+
     // The tab
     free_play: "Free play", "自由操作";
     title: "Break something", "制造一个故障";
-    intro: "This run is yours. Press a node, a link or a message, and choose what happens to it. This page then says what followed, by comparing the run with a copy in which you did nothing.",
-        "这次运行由你做主。按下节点、链路或消息，再选择要对它做什么。页面会把这次运行与一份没有这个操作的副本作比较，告诉你随后发生了什么。";
+    intro: "This run is yours. Press a node, a link or a message, and choose what happens to it. This page then tells what follows, event by event.",
+        "这次运行由你做主。按下节点、链路或消息，再选择要对它做什么。页面会逐条告诉你随后发生了什么。";
     followed: "What followed", "随后发生的事";
-    after: "Then: {0}", "随后：{0}";
     now: "Now:", "现在：";
-    at_once: "at once", "立即";
+    no_lines: "Nothing notable has happened since.", "此后还没有发生值得一提的事。";
+    show_lines: "Show what followed", "查看随后发生的事";
+    show_earlier: "Show earlier acts", "查看更早的操作";
+    every_event: "Show every step", "查看每一步";
+    only_summary: "Show only the summary", "只看要点";
     go_to: "Go to this moment", "回到这一刻";
     idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";
     still_true: "Still true:", "仍然成立：";

@@ -136,7 +136,7 @@ async function crashAndWork(lesson) {
   await server.press('Enter');
   await (await lesson.offer('Crash')).click();
   await page.evaluate(() => globalThis.settled());
-  assert.match(await page.innerText('[data-role=caused] h2'), /^You crashed /);
+  assert.match(await page.innerText('[data-role=last-act]'), /^You crashed /);
   assert.equal(await page.getAttribute('#tab-play', 'aria-selected'), 'true');
   assert.match(await page.locator('[data-role=caused] li').first().innerText(), /\w+ \w+/);
   for (const part of ['.transport__play', '[data-role=act]']) assert.ok(await lesson.inView(part), part);

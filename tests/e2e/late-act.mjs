@@ -17,7 +17,7 @@ async function crashAndWatch() {
   document.querySelector('.nodes [data-pick]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
   let frames = 0;
   for (const end_ms = performance.now() + 3_000; performance.now() < end_ms; frames++) await new Promise(requestAnimationFrame);
-  return { frames_a_second: Math.round(frames / 3), longest_task_ms: Math.max(...tasks), title: document.querySelector('[data-role=caused] h2')?.textContent };
+  return { frames_a_second: Math.round(frames / 3), longest_task_ms: Math.max(...tasks), title: document.querySelector('[data-role=last-act]')?.textContent };
 }
 
 const site = await serve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist'));

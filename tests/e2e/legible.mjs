@@ -50,7 +50,8 @@ export function measure() {
   notes.style.pointerEvents = '';
   const controls = all('button, a[href], input, select, summary, [role=slider]', document).filter((it) => {
     const hit = document.elementFromPoint(...middle(it));
-    return !svg.contains(it) && hit && (it.contains(hit) || hit.contains(it));
+    // Messages and lines of the account can be pressed, but are what is read, like the stage.
+    return !svg.contains(it) && !it.closest('.in-flight, .caused') && hit && (it.contains(hit) || hit.contains(it));
   });
   const onward = box(document.querySelector('.story__onward, [data-role=start-again], .playground__try .btn'));
   return {

@@ -7,8 +7,8 @@ import { ACT, KEEP_CUTS } from './lesson.mjs';
 import { letters } from './letters.mjs';
 
 const CAUSED = '[data-role=caused]';
-/** A sentence that has a pin, unlike "This has made no difference so far". */
-const TOLD = `${CAUSED} .caused__told`;
+/** A line of the account, unlike "This has made no difference so far". */
+const TOLD = `${CAUSED} .account__line`;
 /** A message in flight that is not periodic. */
 const WORDED = '.message:not(.message--periodic, .message--lost) [data-pick]';
 /** The longest that a consequence may take to be told. */
@@ -66,7 +66,7 @@ async function inPlay(visits, options) {
 
 /** The title of the last act, without a frame having passed. */
 function title(page) {
-  return page.evaluate(async (caused) => (await globalThis.settled(), document.querySelector(`${caused} h2`)?.textContent ?? ''), CAUSED);
+  return page.evaluate(async (caused) => (await globalThis.settled(), document.querySelector(`${caused} [data-role=last-act]`)?.textContent ?? ''), CAUSED);
 }
 
 /** Sends a request, and gives the `data-pick` of a message that has then been on its way for `ms`. */
@@ -95,7 +95,6 @@ async function usesEachTool(visits, hand) {
   const lesson = await inPlay(visits, hand.screen);
   const { page } = lesson;
   const leader = await lesson.leader();
-  const unpinned = [];
   const message = () => inFlight(lesson, 600);
   for (const [tool, thing, words] of [
     ['crash', () => leader.id, new RegExp(`^You crashed .*${leader.name}`)],
@@ -110,14 +109,9 @@ async function usesEachTool(visits, hand) {
     assert.equal(await page.locator('.menu, .tools__hint').count(), 0, `${tool} asks nothing more, and its hint is gone`);
     await lesson.skipTo(`${CAUSED} li`, TOLD_MS);
     if (tool === 'crash') await lesson.skipTo(`${CAUSED} li + li`);
-    const numbers = (await page.locator(TOLD).allTextContents()).map((_, place) => String(place + 1));
-    assert.ok(numbers.length <= 3);
-    const pins = await page.locator('.play-marks .pin').allTextContents();
-    if (String(pins) !== String(numbers)) unpinned.push(`${tool}: pins ${pins} for the consequences ${numbers}`);
     await page.keyboard.press('u');
     assert.doesNotMatch(await title(page), words);
   }
-  assert.deepEqual(unpinned, []);
   await hand.choose(page, 'delay');
   await page.locator('[data-tool][aria-pressed=true]').waitFor({ state: 'detached' });
 }
@@ -139,12 +133,12 @@ async function catches(visits, hand) {
   assert.ok(missed.length <= 1, missed.join('\n'));
 }
 
-/** What is shown outside the stage and is too small: targets below 44 px, and text below 13 px. */
+/** What is shown outside the stage and is too small: targets below 44 px, the account's lines below 24 px, and text below 13 px. */
 function tooSmall(page) {
   return page.evaluate(() => {
     const shown = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
     const targets = shown('.lesson__controls :is(button, select), .play :is(button:not(.btn--link), summary), .climax button, .tabs__tab, .remedy')
-      .filter((it) => Math.min(it.getBoundingClientRect().width, it.getBoundingClientRect().height) < 43.5);
+      .filter((it) => Math.min(it.getBoundingClientRect().width, it.getBoundingClientRect().height) < (it.closest('.account') ? 23.5 : 43.5));
     const hasText = (it) => [...it.childNodes].some((node) => node instanceof Text && node.data.trim());
     const texts = shown('body *:not(.stage *)').filter((it) => hasText(it) && parseFloat(getComputedStyle(it).fontSize) < 12.99);
     return [...targets, ...texts].map((it) => `${it.getAttribute('class') ?? it.localName}: ${it.textContent}`);
@@ -162,7 +156,6 @@ export default {
     assert.match(await title(page), /^You crashed .*S1/);
     assert.equal(await page.getAttribute('#tab-story', 'aria-selected'), 'true');
     assert.equal(await page.locator('.story__step').isVisible(), false, 'no card claims to describe it');
-    assert.equal(await page.locator('.play-marks .pin').count(), await page.locator(TOLD).count());
     assert.deepEqual(await findings(page), []);
     assert.notEqual(await lesson.onward(), 'leader');
     assert.equal(await page.locator(CAUSED).count(), 0);
@@ -186,15 +179,15 @@ export default {
     await KEYBOARD.choose(page, 'cut');
     await KEYBOARD.use(page, `link-${followers.join('-')}`);
     await title(page);
-    assert.match(await page.innerText(`${CAUSED} li`), /^This has made no difference so far\./);
-    await page.locator(`${CAUSED} li button`).click();
+    assert.match(await page.innerText(`${CAUSED} .caused__ending`), /^This has made no difference so far\./);
+    await page.locator(`${CAUSED} .caused__ending button`).click();
     assert.match(await title(page), /^You cut /);
-    assert.match(await page.innerText(CAUSED), /Then: You gave Client C1 the request/);
+    assert.match(await page.innerText(CAUSED), /You gave Client C1 the request/);
     await lesson.skipTo('[data-role=outcome] strong');
     assert.match(await page.innerText('[data-role=outcome]'), /^C1.*“write x = \d+”/);
     await page.keyboard.press('u');
     assert.match(await title(page), /^You cut /);
-    assert.doesNotMatch(await page.innerText(CAUSED), /Then:/);
+    assert.doesNotMatch(await page.innerText(CAUSED), /You gave/);
     assert.match(await page.innerText('[data-role=outcome]'), /^\s*Still true/);
   },
 
@@ -296,10 +289,11 @@ export default {
     const lesson = await inPlay(visits);
     const { page } = lesson;
     await crash(lesson, (await lesson.leader()).id);
-    await lesson.skipTo(TOLD);
-    const sentence = await page.locator(`${CAUSED} li button`).first().evaluate((it) => it.firstChild.textContent);
-    await lesson.skip(1_600);
-    assert.ok((await page.locator('.lesson > .unseen[aria-live]').textContent()).includes(sentence), sentence);
+    await lesson.skipTo(`${TOLD}--major`);
+    await lesson.pause();
+    const heard = page.locator('.lesson > .unseen[aria-live]');
+    await heard.filter({ hasText: await page.locator(`${TOLD}--major`).first().innerText() }).waitFor({ state: 'attached' });
+    assert.doesNotMatch(await heard.textContent(), / lost/, 'only bold lines are heard');
     const [told, before] = [await title(page), await lesson.pause()];
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -307,7 +301,7 @@ export default {
     }
     await page.reload();
     await page.locator('#tab-play[aria-selected=true]').waitFor();
-    await page.locator(`${CAUSED} h2`, { hasText: told }).waitFor();
+    await page.locator(`${CAUSED} [data-role=last-act]`, { hasText: told }).waitFor();
     assert.deepEqual(await lesson.status(), before);
   },
 
@@ -362,7 +356,7 @@ export default {
       if (hash) await lesson.reopen(hash);
       await lesson.menu('node-0', 'Crash');
       assert.match(await title(page), /^You crashed .*S1/, holder);
-      assert.ok(await lesson.inView(`${holder} ${CAUSED} h2`), holder);
+      assert.ok(await lesson.inView(`${holder} ${CAUSED} [data-role=last-act]`), holder);
     }
   },
 };

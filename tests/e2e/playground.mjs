@@ -158,7 +158,7 @@ export default {
     await page.locator(NEXT).waitFor();
     await watch(lesson, NEXT);
     await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
-    assert.match(await page.innerText(OTHER_SIDE), /so far\s+nobody takes over/i);
+    assert.match(await page.innerText(OTHER_SIDE), /so far · Watch\s+nobody takes over/i);
     assert.equal(await page.locator('.outcome[data-good]').count(), 0);
     await lesson.revisit('#/lesson/retry?play=1');
     await page.getByRole('button', { name: 'Drop the next reply' }).click();
@@ -215,7 +215,7 @@ export default {
     await lesson.thing('node-2').click();
     await outcomes(lesson);
     await watch(lesson, OTHER_SIDE);
-    assert.equal(await page.innerText('[data-role=caused] h2'), 'You crashed S3');
+    assert.equal(await page.innerText('[data-role=last-act]'), 'You crashed S3');
     assert.deepEqual(await findings(page), []);
     await page.locator('[data-role=start-again]').click();
     assert.deepEqual(await lesson.status(), start);
@@ -252,7 +252,7 @@ export default {
   async "a learner who breaks something keeps that run, and a replica that is cut off keeps its client"(visits) {
     const lesson = await open(visits, '#/lesson/counters');
     await lesson.cutOff('node-0');
-    assert.match(await lesson.page.innerText('[data-role=caused] h2'), /^You cut R1 and C1 off/);
+    assert.match(await lesson.page.innerText('[data-role=last-act]'), /^You cut R1 and C1 off/);
     await lesson.page.locator('[data-role=to-playground]').click();
     await lesson.page.locator(NEXT).waitFor();
   },

@@ -6,7 +6,7 @@ import { LAPTOP, PHONE } from './browser.mjs';
 import { ACT, SIDES, SPARE_CLIENTS, TRAY } from './lesson.mjs';
 import { tooSmall } from './phone.mjs';
 
-const ACT_TITLE = '[data-role=caused] h2';
+const ACT_TITLE = '[data-role=last-act]';
 const MESSAGE = `${TRAY} [data-thing^=message]`;
 const REQUEST = `${TRAY} [data-role=request]`;
 const RUN_BUTTON = '.transport__play';

@@ -20,8 +20,8 @@ fn assert_concludes(lesson: &str, rows: &[(&str, &str, u64, &str)]) {
         if !dropped.is_empty() {
             strike(&mut *run, dropped, MessageFault::Drop);
         }
-        let mut report = told_after(&mut *run, *ms);
-        assert_says(&report.conclusion.or(report.consequences.pop().map(|it| it.sentence)).unwrap(), &[expected]);
+        let report = told_after(&mut *run, *ms);
+        assert_says(&report.conclusion.unwrap(), &[expected]);
     }
 }
 
@@ -47,6 +47,8 @@ fn voting() {
         ("crash M2; request C compute 7", "", 500, "from 2 of 3 modules"),
         ("request C compute 7", "M1", 500, "from 2 of 3 modules"),
         ("request C compute 7", "M1", 1, "The client still waits"),
+        ("request C compute 7", "output", 1, "the voter has decided, but its output has not arrived"),
+        ("request C compute 7", "output", 500, "nothing came from the only voter"),
         ("crash V; request C compute 7", "", 2_000, "nothing came from the only voter"),
         ("partition M1,M2 | M3,V,C; request C compute 7", "", 500, "did not get 2 equal answers"),
         ("heal all", "", 500, "the client can get the right result"),
@@ -62,6 +64,10 @@ fn paxos() {
         ("request P1 propose 1; crash P1; request P2 propose 2", "", 200, "P1 stopped before it had won enough votes"),
         ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors but reaches 2"),
         ("heal all", "", 3_000, "5 of 5 acceptors voted for value 1"),
+        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors"),
+        ("heal all", "", 3_000, "P1 gave up ballot 1.1 because too few answered in time. Its ballot"),
+        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1; request P2 propose 2", "", 500, "for value 2"),
+        ("heal all", "", 3_000, "had already chosen value 2. P1 therefore had to adopt it"),
     ]);
 }
 
@@ -69,7 +75,7 @@ fn paxos() {
 #[rustfmt::skip]
 fn raft() {
     assert_concludes("raft", &[
-        ("crash S1", "", 1_000, "S4 leads and reaches 4 of 5 servers. 3 are enough"),
+        ("crash S1", "", 1_000, "S4 leads and reaches 4 of 5 servers, after a follower's timer ran out"),
         ("crash S1; crash S2; crash S3", "", 1_000, "No candidate reaches a majority"),
         ("", "heartbeat", 1, "waits for the next heartbeat"),
         ("", "heartbeat", 200, "S1 still leads, because its next message reached"),
@@ -77,6 +83,10 @@ fn raft() {
         ("heal all", "", 1_000, "S1 stepped down on hearing of a newer term"),
         ("partition S3 | S1,S2,S4,S5,C1", "", 1_000, "S1 leads and reaches 4 of 5"),
         ("heal all", "", 1_000, "While cut off, S3 raised its term"),
+        ("partition S1,S2,C1 | S3,S4,S5; request C1 put x 2", "", 1_000, "reaches no running client"),
+        ("heal all", "", 2_000, "never committed, so it was replaced. The write took effect because C1 sent it again"),
+        ("partition S1,S2,C1 | S3,S4,S5; request C1 get x", "", 1_000, "reaches no running client"),
+        ("heal all", "", 2_000, "never committed, so it was replaced by the one that the leader"),
     ]);
 }
 

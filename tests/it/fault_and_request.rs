@@ -1,6 +1,6 @@
 //! What is told of a fault: after later requests, before the property that it breaks, and when it is noticed late.
 
-use crate::free_play::{act, assert_says, led, open, sentences, strike, told_after, wait};
+use crate::free_play::{act, assert_says, led, lines_after, open, strike, title, told_after, wait};
 use netsplit::sim::MessageFault;
 
 #[test]
@@ -13,24 +13,22 @@ fn the_new_leader_is_told_before_the_write_that_it_commits() {
             let before = run.status();
             act(&mut *run, "request C1 put x 1");
             let report = told_after(&mut *run, 3_000);
-            assert_says(&report.title, &["You c", "S5"]);
-            assert_says(&sentences(&report), &["becomes leader", "“written”"]);
+            assert_says(&title(&*run), &["You c", "S5"]);
+            assert_says(&lines_after(&mut *run, 0), &["becomes leader", "“written”"]);
             assert_eq!(report.last, (before.step, before.now), "Undo takes the request alone");
-            assert_says(&report.later.expect("the request is named"), &["C1"]);
+            assert_says(&lines_after(&mut *run, 0), &["You gave Client C1"]);
         }
     }
 }
 
 #[test]
-fn a_request_is_told_alone_after_a_repair_and_long_after_a_fault() {
+fn a_request_is_told_after_a_repair_and_long_after_a_fault() {
     for (acts, gap_ms) in [("crash S1; restart S1", 100), ("crash S1", 200_000)] {
         let mut run = led();
         act(&mut *run, acts);
         wait(&mut *run, gap_ms);
         act(&mut *run, "request C1 put x 1");
-        let report = told_after(&mut *run, 1_000);
-        assert_says(&report.title, &["You gave"]);
-        assert_says(&sentences(&report), &["“written”"]);
+        assert_says(&lines_after(&mut *run, 1_000), &["You gave", "“written”"]);
     }
 }
 
@@ -39,7 +37,7 @@ fn a_cause_is_told_before_the_property_that_it_breaks() {
     let mut run = open("retry", &[("variant", 1)]);
     act(&mut *run, "request C1 pay 5");
     strike(&mut *run, "receipt", MessageFault::Drop);
-    let told = sentences(&told_after(&mut *run, 2_000));
+    let told = lines_after(&mut *run, 2_000);
     assert_says(&told, &["charges 5", "is broken"]);
 }
 

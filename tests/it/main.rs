@@ -2,6 +2,7 @@
 //! one module of them.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod account;
 mod chart;
 mod cli;
 mod cli_check;

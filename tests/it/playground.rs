@@ -35,8 +35,8 @@ fn a_message_is_matched_by_what_it_is_and_not_by_its_number() {
     let [(one, lost), (other, also_lost)] = [(); 2].map(|()| {
         trial.player.switch(&mut *trial.run);
         trial.watch();
-        let report = crate::free_play::told_after(&mut *trial.run, 0);
-        (trial.run.script().0.pop().map(|it| it.input), report.title)
+
+        (trial.run.script().0.pop().map(|it| it.input), crate::free_play::title(&*trial.run))
     });
     assert_ne!(one, other);
     assert_eq!(lost, also_lost);

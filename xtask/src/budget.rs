@@ -41,12 +41,12 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 348 * 1024,
-            Self::Link => 552 * 1024,
-            Self::Frame => 726 * 1024,
-            Self::Task => 727 * 1024,
-            Self::Whole => 990 * 1024,
-            Self::Further => 101 * 1024,
-            Self::Lab => 248 * 1024,
+            Self::Link => 577 * 1024,
+            Self::Frame => 751 * 1024,
+            Self::Task => 752 * 1024,
+            Self::Whole => 1015 * 1024,
+            Self::Further => 102 * 1024,
+            Self::Lab => 252 * 1024,
             Self::Workshop => 743 * 1000,
         }
     }

@@ -6,7 +6,7 @@ use crate::protocol::{Broadcast, Disk, Entry, Order, SEQUENCER};
 use crate::words::{colour, label, vector};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::scene::{Fact, NodeKind, Pictogram, Piece, Zone};
+use kit::scene::{Column, Fact, NodeKind, NodeTable, Pictogram, Piece, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
 use kit::{joined, layouts, row};
 
@@ -18,12 +18,20 @@ fn lines(broadcast: &Broadcast) -> u8 {
     if broadcast.members == 3 { 3 } else { 2 }
 }
 
+const COLUMNS: &[Column] = &[
+    Column::variable("last two posts", ("last two posts", "最后两个帖子")),
+    Column::variable("held back", ("held back", "暂存")),
+];
+
 impl Picture for BroadcastLesson {
     type Memo = ();
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let broadcast = Self::protocol(params);
         layouts::ring(broadcast.ids(), lines(&broadcast))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).members > 3).then_some(&const { NodeTable::ring(Pictogram::Person, COLUMNS) })
     }
     fn kind(_: &World<Broadcast>, _: NodeId, lang: Lang) -> NodeKind {
         NodeKind::new(Pictogram::Person, lang.pick("Member", "成员"))
@@ -79,15 +87,17 @@ fn chat_lines(disk: &Disk, room: usize, lang: Lang) -> Vec<Fact> {
     lines
 }
 
-fn rows(world: &World<Broadcast>, id: NodeId, disk: &Disk, lang: Lang) -> [ViewRow; 4] {
+fn rows(world: &World<Broadcast>, id: NodeId, disk: &Disk, lang: Lang) -> [ViewRow; 5] {
     let broadcast = world.protocol();
     let first = disk.chat.len().saturating_sub(LISTED_MAX);
     let chat = disk.chat[first..].iter().map(|entry| label(*entry, lang));
     let chat = (first > 0).then(|| "…".to_owned()).into_iter().chain(chat);
     let held = disk.held.iter().map(|post| label(post.entry, lang));
+    let last = disk.chat[disk.chat.len().saturating_sub(2)..].iter().map(|entry| label(*entry, lang));
     let repeated = unconfirmed(world, id).count().to_string();
     [
         row(lang.pick("chat", "聊天记录"), joined(chat, ", "), true),
+        row(lang.pick("last two posts", "最后两个帖子"), joined(last, ", "), true),
         row(lang.pick("held back", "暂存"), joined(held, ", "), true),
         row(lang.pick("vector", "向量"), vector(&disk.shown, broadcast.members.into()), true),
         row(lang.pick("unconfirmed posts", "未确认的帖子数"), repeated, broadcast.relays()),

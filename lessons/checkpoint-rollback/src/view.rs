@@ -10,7 +10,7 @@ use super::{CheckpointLesson as This, backdrop};
 use crate::protocol::{Entry, Lsn, Mode, Node, Page, Part, Phase, Process, Timer};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
-use kit::scene::{NodeKind, Pictogram, Shape, Tint, Zone};
+use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Shape, Tint, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, Params, Picture, ViewRow};
 use kit::{arc, joined, row};
 
@@ -130,11 +130,22 @@ fn variables(world: &Sim, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     rows
 }
 
+const COLUMNS: &[Column] = &[
+    Column::fact("balance", ("balance", "余额")),
+    Column::fact("recorded", ("recorded", "已记录")),
+    Column::fact("transit", ("in transit", "在途")),
+];
+
 impl Picture for This {
     type Memo = ();
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let bank = Self::protocol(params);
+        (bank.mode == Mode::Snapshots && bank.processes > 2)
+            .then_some(&const { NodeTable::ring(Pictogram::Worker, COLUMNS) })
     }
     fn side(world: &Sim, nodes: &[NodeId], lang: Lang) -> Option<String> {
         crate::outlook::side(world, nodes, lang)

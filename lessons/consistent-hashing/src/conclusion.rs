@@ -2,17 +2,73 @@
 
 use crate::Ch;
 use crate::outlook::{has, sentence, talk};
-use crate::protocol::{Message, Node, Note};
+use crate::protocol::{Key, Message, Node, Note};
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, World};
+use engine::sim::{NodeId, What, World};
 use kit::session::Aftermath;
 
 pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> String {
     let world = aftermath.world;
-    stuck(world, lang).unwrap_or_else(|| {
-        let reason = membership(aftermath, lang).or_else(|| after_drop(aftermath, lang));
-        reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &sentence(world, lang)
+    match (stuck(world, lang), queued(world, lang)) {
+        (Some(change), Some(queue)) => change + lang.pick(" ", "") + &queue,
+        (Some(words), None) | (None, Some(words)) => words,
+        (None, None) => {
+            let reason =
+                waited(aftermath, lang).or_else(|| membership(aftermath, lang)).or_else(|| after_drop(aftermath, lang));
+            reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &sentence(world, lang)
+        }
+    }
+}
+
+/// A request for a key of a node out of reach, which holds up its client's other requests.
+fn queued(world: &World<Ch>, lang: Lang) -> Option<String> {
+    let keeper = world.protocol().keeper();
+    world.protocol().client_ids().filter(|id| talk(world, keeper, *id)).find_map(|id| {
+        let Node::Client(client) = world.node(id)? else { return None };
+        let key = client.waiting.filter(|_| !client.queue.is_empty())?.op.key();
+        let away = *world.slot(keeper)?.disk.view.replicas(key).iter().find(|it| !talk(world, keeper, **it))?;
+        Some(say!(
+            lang,
+            "The client has no answer for {key}, whose node S{away} is out of reach, and its further requests wait behind that one.",
+            "{key} 所在的 S{away} 联系不上，客户端对这个键的请求还没有答复，后续请求都排在它后面等待。"
+        ))
     })
+}
+
+/// A requested change, and perhaps a read, that went through after messages to a node were lost.
+fn waited(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
+    aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
+    let (mut source, mut done, mut read, mut served) = (None, None, None, None);
+    for (at, record) in aftermath.records.iter().enumerate() {
+        match &record.what {
+            What::Lost { message: lost, to, .. } => {
+                let sent = aftermath.records[..at].iter().rev().find_map(|it| match &it.what {
+                    What::Sent { message, payload, .. } if message == lost => Some(&**payload),
+                    _ => None,
+                });
+                match sent {
+                    Some(Message::Fetch { .. }) => source = Some(*to),
+                    Some(Message::Read { key, .. }) => read = Some((*to, *key)),
+                    _ => {}
+                }
+            }
+            What::Noted { note, .. } => match note {
+                Note::Proposes(_) => (source, done) = (None, None),
+                Note::Commits(_) => done = source,
+                Note::ClientGaveUp(_) => read = None,
+                Note::Served(key, ..) if read.is_some_and(|it: (_, Key)| it.1 == *key) => served = read,
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+    let id = done?;
+    let also = if served.is_some_and(|it| it.0 == id) { lang.pick(" and the read", "和读请求") } else { "" };
+    Some(say!(
+        lang,
+        "The change{also} waited for S{id}, and went through when tried again.",
+        "变更{also}曾等待 S{id}，重试后才完成。"
+    ))
 }
 
 /// A key that the next ring needs, and that only nodes out of reach have.
@@ -27,8 +83,8 @@ fn stuck(world: &World<Ch>, lang: Lang) -> Option<String> {
         let what = if has(world, owner, key) { lang.pick("has", "存有") } else { lang.pick("owns", "负责") };
         Some(say!(
             lang,
-            "S{id} must take over {key}, but reaches no node that {what} it. The change waits until S{owner} is back.",
-            "S{id} 要接管 {key}，却联系不到{what}它的节点。变更要等 S{owner} 恢复才能完成。"
+            "S{id} must take over {key}, but reaches no node that {what} it, so the change waits until S{owner} is back.",
+            "S{id} 要接管 {key}，却联系不到{what}它的节点，所以变更要等 S{owner} 恢复才能完成。"
         ))
     })
 }

@@ -75,7 +75,8 @@ pub fn note(note: &Note, world: Option<&World<Ch>>, lang: Lang) -> NoteRow {
             begins ("fetches keys", "索取键") {Tint(3)};
         Fetched(epoch) => Detail ("has all the keys that it needs for ring {epoch}", "已备齐环 {epoch} 所需的键"), ends state;
         TookOver(from, keys) => Major ("takes over {} from S{from} ({})", "从 S{from} 接管 {}（{}）",
-            counted(keys.len(), lang), first(keys.iter()));
+            counted(keys.len(), lang), first(keys.iter())),
+            repeated ("takes over keys in # transfers", "分 # 次接管了一些键");
         Dropped(keys) => Minor ("deletes {} now assigned to other nodes ({})", "删除已改归其他节点的 {}（{}）",
             counted(keys.len(), lang), first(keys.iter()));
         Served(key, _, None) => Minor ("finds no value for {key}", "没有找到 {key} 的值");

@@ -11,13 +11,19 @@ use crate::protocol::{Client, Counter, Counters, Disk, Identity, Message, Mode};
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId};
 use kit::register::request_rows;
-use kit::scene::{Cell, Glance, NodeKind, Pictogram, SceneSet, Shape, Tint, Zone};
+use kit::scene::{Cell, Column, Glance, NodeKind, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, NodeView, Params, Picture, ViewRow, Wording};
 use kit::{badged, blank, joined, key_of, row, row_if};
 use litemap::LiteMap;
 
 /// The largest number of former slots that a replica shows.
 const SHOWN_MAX: usize = 4;
+
+const VALUE: Column = Column::fact("value", ("value", "值"));
+const SLOTS: &[Column] = &[Column::fact("slots", ("slots", "槽位")), VALUE];
+const OPERATIONS: &[Column] =
+    &[VALUE, Column::fact("outbox", ("outbox", "发件箱")), Column::fact("applied", ("has applied", "已执行"))];
+const STAMPED: &[Column] = &[VALUE, Column::variable("timestamp", ("timestamp", "时间戳"))];
 
 impl Picture for CountersLesson {
     type Memo = ();
@@ -32,6 +38,15 @@ impl Picture for CountersLesson {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let counters = Self::protocol(params);
+        (counters.replicas > 2).then_some(match counters.mode {
+            Mode::Op => &const { NodeTable::ring(Pictogram::Disk, OPERATIONS) },
+            _ if counters.has_slots() => &const { NodeTable::ring(Pictogram::Disk, SLOTS) },
+            _ => &const { NodeTable::ring(Pictogram::Disk, STAMPED) },
+        })
     }
 
     fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {

@@ -12,7 +12,7 @@ use super::{HeartbeatLesson, outlook};
 use crate::protocol::{Heartbeat, LocalUs, Message, Monitor, Node, Order, Timer, Watched};
 use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
-use kit::scene::{Chart, NodeKind, Pictogram, Tint, Zone};
+use kit::scene::{Chart, Column, NodeKind, NodeTable, Pictogram, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
 use kit::{arc, joined, row};
 
@@ -23,12 +23,30 @@ const MONITOR: Tint = Tint(5);
 /// The colour of suspicion and its consequences.
 pub const SUSPECTED: Tint = Tint(6);
 
+const MEMBERS: &[Column] = &[
+    Column::fact("list", ("list", "成员列表")),
+    Column::fact("probe", ("probe", "探测")),
+    Column::variable("incarnation", ("incarnation", "化身号")),
+];
+const SERVERS: &[Column] = &[
+    Column::fact("verdict", ("verdict", "监控器的判断")),
+    Column::fact("silence", ("heartbeat", "心跳")),
+    Column::fact("view", ("own suspicion", "自己的怀疑")),
+];
+
 impl Picture for HeartbeatLesson {
     type Memo = ();
     const SAMPLING: Option<Sampling<Heartbeat>> = Some(chart::SAMPLING);
 
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params), lang)
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let heartbeat = Self::protocol(params);
+        (heartbeat.servers > 3).then_some(match heartbeat.swim {
+            Some(_) => &const { NodeTable::ring(Pictogram::Server, MEMBERS) },
+            None => &const { NodeTable::row(Pictogram::Server, SERVERS) },
+        })
     }
     fn kind(world: &World<Heartbeat>, id: NodeId, lang: Lang) -> NodeKind {
         let (pictogram, en, zh) = match id.0 < world.protocol().servers {

@@ -9,15 +9,20 @@ use super::facts::{believes, is_backed, name, owner, worker};
 use crate::protocol::{Locks, Mode, Node, Phase, Timer, Token, entry_name};
 use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, Slot, World};
-use kit::scene::{NodeKind, Pictogram, SceneSet, Shape, Tint, Zone};
+use kit::scene::{Column, NodeKind, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
 use kit::{arc, joined, row, row_if};
+
+const COLUMNS: &[Column] = &[Column::fact("key", ("key", "键"))];
 
 impl Picture for LocksLesson {
     type Memo = ();
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).mode == Mode::Redlock).then_some(&const { NodeTable::ring(Pictogram::Lock, COLUMNS) })
     }
     fn side(world: &World<Locks>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         crate::outlook::side(world, nodes, lang)

@@ -6,9 +6,15 @@ use crate::protocol::{COORDINATOR, Job, MapReduce, Running, STEPS, STORE, Task, 
 use crate::words::{chip, colour, counts, input, lines, number};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::scene::{Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
+use kit::scene::{Column, Dot, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
 use kit::{row, talks};
+
+const COLUMNS: &[Column] = &[
+    Column::fact("task", ("task", "任务")),
+    Column::fact("detail", ("works on", "正在处理")),
+    Column::fact("outputs", ("output", "输出")),
+];
 
 impl Picture for MapReduceLesson {
     type Memo = ();
@@ -28,6 +34,9 @@ impl Picture for MapReduceLesson {
             line(vec![COORDINATOR, STORE], 0.15, 0.02, 240.0, 180.0),
             line(protocol.worker_ids().collect(), 0.0, 1.0, wide_px, tall_px),
         ]
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).workers > 2).then_some(&const { NodeTable::ring(Pictogram::Worker, COLUMNS) })
     }
     fn kind(_: &World<MapReduce>, id: NodeId, lang: Lang) -> NodeKind {
         match id {

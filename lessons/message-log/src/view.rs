@@ -8,7 +8,9 @@ use core::ops::Range;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
 use kit::row;
-use kit::scene::{Cell, Fact, Form, LogCell, LogRow, NodeKind, Pictogram, Piece, SceneSet, Spot, Tint, Zone};
+use kit::scene::{
+    Cell, Column, Fact, Form, LogCell, LogRow, NodeKind, NodeTable, Pictogram, Piece, SceneSet, Spot, Tint, Zone,
+};
 use kit::session::{Lesson, LogWords, Logs, NodeFacts, Params, Picture};
 
 /// How many of its last records a plate shows.
@@ -31,6 +33,12 @@ const SINGLE: [Place; 6] = [
     [[0.45, 0.1], [0.0, 0.47]], [[0.45, 0.9], [1.0, 0.47]],
 ];
 
+const COLUMNS: &[Column] = &[
+    Column::variable("epoch", ("epoch", "纪元")),
+    Column::fact("watermark", ("watermark", "水位线")),
+    Column::log(("log", "日志")),
+];
+
 impl Picture for MessageLogLesson {
     type Memo = ();
 
@@ -47,6 +55,9 @@ impl Picture for MessageLogLesson {
             Zone::new(Form::Line, [id], spot(wide, wide_px), spot(tall, tall_px))
         };
         (0..protocol.brokers + 3 + protocol.consumers).map(NodeId).zip(places).map(zone).collect()
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).brokers > 1).then_some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
     }
     fn kind(world: &World, id: NodeId, lang: Lang) -> NodeKind {
         let protocol = world.protocol();

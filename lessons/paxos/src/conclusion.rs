@@ -5,6 +5,7 @@ use crate::protocol::{Message, Mode, Note, Paxos, Phase, Vote};
 use crate::story::chosen;
 use crate::view::{name, value_words};
 use engine::i18n::{Lang, say};
+use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
 use kit::session::Aftermath;
 use kit::{is_awake, talks};
@@ -15,8 +16,66 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
     match (world.protocol().mode, choice, trying(world, lang)) {
         (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence,
         (_, Some(choice), Some((trying, false))) => choice + " " + &trying,
-        (_, Some(words), _) | (_, None, Some((words, _))) => words,
+        (_, Some(choice), _) => {
+            already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice)
+        }
+        (_, None, Some((words, _))) => words,
     }
+}
+
+/// The rival's ballot that had decided the value before the latest one proposed it again.
+fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
+    let (paxos, last) = (aftermath.world.protocol(), chosen(aftermath.world)?);
+    let (mut votes, mut first) = (Vec::new(), None);
+    for (id, note) in aftermath.notes() {
+        match *note {
+            Note::Accepted { vote, .. } if first.is_none() && !votes.contains(&(id, vote)) => {
+                votes.push((id, vote));
+                first = (acceptors(paxos, &|it| votes.contains(&(it, vote))) >= quorums(paxos).1).then_some(vote);
+            }
+            Note::Proposed { ballot, reported: true, .. } if ballot == last.ballot => {
+                let won = first.filter(|it| it.decree == last.decree && it.ballot.proposer != ballot.proposer)?.ballot;
+                let winner = name(paxos, NodeId(won.proposer.checked_sub(1)?));
+                let (who, value) = (name(paxos, id), value_words(last.decree, lang));
+                return Some(say!(
+                    lang,
+                    "{winner}'s ballot {won} had already chosen {value}. {who} therefore had to adopt it in ballot {ballot}.",
+                    "{winner} 的提案 {won} 已经选定了{value}，所以 {who} 的提案 {ballot} 只能沿用这个值。"
+                ));
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Why the latest ballot with a quorum was not its proposer's first.
+fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
+    let (world, paxos, vote) = (aftermath.world, aftermath.world.protocol(), chosen(aftermath.world)?);
+    let (mut failed, mut source) = (None, "");
+    for (id, note) in aftermath.notes() {
+        let (ballot, why) = match *note {
+            Note::TimedOut { ballot } => (ballot, lang.pick("too few answered in time", "没能及时收到足够的答复")),
+            Note::Preempted { ballot, .. } => (ballot, lang.pick("it met a higher one", "遇到更高的编号")),
+            Note::Proposed { ballot, reported: true, .. } if ballot == vote.ballot => {
+                source = lang.pick(", adopted from an earlier vote", "（沿用此前已接受的值）");
+                continue;
+            }
+            _ => continue,
+        };
+        if ballot.proposer == vote.ballot.proposer && ballot < vote.ballot {
+            failed = failed.or(Some((id, ballot, why)));
+        }
+    }
+    let (id, first, why) = failed?;
+    let (who, value, later) = (name(paxos, id), value_words(vote.decree, lang), vote.ballot);
+    let count = acceptors(paxos, &|id: NodeId| world.slots()[id.index()].disk.votes.get(&1) == Some(&vote));
+    let all = paxos.acceptors().count();
+    Some(say!(
+        lang,
+        "{who} gave up ballot {first} because {why}. Its ballot {later} followed: {count} of {all} acceptors voted for {value}{source}.",
+        "{who} 因{why}而放弃了提案 {first}。随后它发起提案 {later}：{all} 个接受者中有 {count} 个接受了{value}{source}。"
+    ))
 }
 
 fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
@@ -37,14 +96,15 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
     }
     let is_own = |note: &Note| matches!(note, Note::Proposed { ballot, reported: false, .. } if *ballot == vote.ballot);
     if let Some((winner, _)) = aftermath.notes().find(|(_, note)| is_own(note))
+        && paxos.variants == Variants::NONE
         && let Some(gone) =
             paxos.proposers().find(|id| *id != winner && !is_awake(aftermath.world, *id) && disk(*id).tried > 0)
     {
         let (gone, winner) = (name(paxos, gone), name(paxos, winner));
         return say!(
             lang,
-            "{gone} stopped before it had won enough votes. {winner} heard of none, so it was free to get {value} chosen.",
-            "{gone} 还没得到足够的票就停止了。{winner} 没有得知任何已接受的值，因此可以让{value} 被选定。"
+            "{gone} stopped before it had won enough votes. Only the first {promises} promises (a quorum) counted, and none of those reported a vote, so {winner} was free to get {value} chosen.",
+            "{gone} 还没得到足够的票就停止了。只有最先到的 {promises} 个承诺（法定人数）算数，它们都没有报告已接受的值，因此 {winner} 可以让{value} 被选定。"
         );
     }
     let (count, all) = (acceptors(paxos, &|id| disk(id).votes.get(&1) == Some(&vote)), paxos.acceptors().count());

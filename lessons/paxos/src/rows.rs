@@ -65,6 +65,7 @@ pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
     use Note::*;
     let mut row = kit::notes! { world, lang, match note {
         Prepared { ballot } => Minor ("asks the acceptors for promises in ballot {ballot}", "以编号 {ballot} 请求接受者承诺"),
+            repeated ("asks for promises in # ballots, the last being {ballot}", "先后以 # 个编号请求承诺，最后一个是 {ballot}"),
             mark Role, begins ("asks for promises", "请求承诺") {Tint(7)};
         Promised { ballot } => Detail ("promises to accept nothing below ballot {ballot}", "承诺不再接受编号小于 {ballot} 的提案");
         Refused { ballot, promised } => Minor
@@ -74,6 +75,7 @@ pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
             if by > ballot { lang.pick("the higher ", "更高的") } else { lang.pick("a rival's ", "对手的") }),
             mark Role, moment "outbid" "被抢先", ends state;
         TimedOut { ballot } => Minor ("stops waiting for a quorum and gives up ballot {ballot}", "不再等待法定人数的答复，放弃编号 {ballot}"),
+            repeated ("gives up # ballots for lack of a quorum, the last being {ballot}", "等不到法定人数，先后放弃 # 个编号，最后一个是 {ballot}"),
             moment "timeout" "超时", ends state;
         BecameLeader { ballot } => Major ("becomes leader with ballot {ballot}", "以编号 {ballot} 成为领导者"),
             mark Role, moment "leads" "成为领导者", begins ("leads", "领导") {tint(*ballot)};

@@ -13,7 +13,7 @@ use crate::protocol::{Ballot, Decree, Disk, Instance, Machine, Message, Mode, Pa
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, World};
 use kit::register::client_rows;
-use kit::scene::{self, Cell, Dot, NodeKind, Point, SceneSet, Tint, Zone};
+use kit::scene::{self, Cell, Column, Dot, NodeKind, NodeTable, Pictogram, Point, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Logs, NodeFacts, Params, Picture, Place, ReadHistory, ViewRow};
 use kit::{NOBODY, arc, joined, placed, row};
 
@@ -21,6 +21,11 @@ use kit::{NOBODY, arc, joined, placed, row};
 const CELLS_MAX: usize = 5;
 /// How many instances the State tab shows: the last.
 const ROWS_MAX: usize = 8;
+
+const PROMISED: Column = Column::fact("promised", ("promised", "已承诺"));
+const VOTES: &[Column] =
+    &[PROMISED, Column::fact("vote", ("vote", "已接受")), Column::fact("in", ("in ballot", "接受时的编号"))];
+const LOGS: &[Column] = &[PROMISED, Column::log(("log", "日志"))];
 
 impl Picture for PaxosLesson {
     type Memo = ();
@@ -53,6 +58,16 @@ impl Picture for PaxosLesson {
         let mut zones = plates::zones(&paxos);
         zones.extend(is_duel(params).then(|| ballots::zones(&paxos)).into_iter().flatten());
         zones
+    }
+    /// The duel keeps its plates, which stand round its history of ballots.
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let has_all_roles = Self::protocol(params).roles(NodeId(0)) == Roles::ALL;
+        (!is_duel(params)).then_some(match (mode(params), has_all_roles) {
+            (Mode::Single, false) => &const { NodeTable::row(Pictogram::Ballot, VOTES) },
+            (Mode::Single, true) => &const { NodeTable::ring(Pictogram::Server, VOTES) },
+            (Mode::Multi, false) => &const { NodeTable::row(Pictogram::Ballot, LOGS) },
+            (Mode::Multi, true) => &const { NodeTable::ring(Pictogram::Server, LOGS) },
+        })
     }
     fn kind(world: &World<Paxos>, id: NodeId, lang: Lang) -> NodeKind {
         plates::kind(world.protocol().roles(id), lang)

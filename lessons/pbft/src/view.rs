@@ -6,9 +6,15 @@ use crate::replicas::{client, lies, replica};
 use crate::words::{chip, colour, short_lie};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
+use kit::scene::{Column, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{arc, layouts, row};
+use kit::{arc, layouts, row, row_if};
+
+const COLUMNS: &[Column] = &[
+    Column::fact("view", ("view", "视图")),
+    Column::variable("progress", ("progress", "进度")),
+    Column::variable("tally", ("tally", "计票")),
+];
 
 impl Picture for PbftLesson {
     type Memo = ();
@@ -33,6 +39,9 @@ impl Picture for PbftLesson {
             Spot::new([0.5, 0.5, 0.5, 0.5], 110.0, 1),
         );
         vec![line(if replicas == 3 { &[1] } else { &[1, 4] }, 0.02), line(&[2, 3], 1.0), client]
+    }
+    fn table(_: &Params) -> Option<&'static NodeTable> {
+        Some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
     }
     fn kind(_: &World<Pbft>, id: NodeId, lang: Lang) -> NodeKind {
         match id {
@@ -112,6 +121,7 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         (_, None, None) => (lang.pick("accepted", "已接受"), None),
     };
     let request = value.map_or(Fact::words("request", label, "–"), |value| with_chip("request", label, value));
+    facts.inspect(|| [row_if(lang.pick("progress", "进度"), value.map(|it| format!("{label} {it:?}")), true)]);
     let (label, count, needed) = match replica.accepted {
         Some(value) if replica.is_prepared() => {
             (lang.pick("commits", "提交票"), replica.commits.count(value), pbft.quorum())
@@ -131,7 +141,13 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         .show_as(lang.pick("request", "请求"), request.on_disk())
         .show_as(lang.pick("view", "视图"), Fact::words("view", view, replica.view.to_string()).on_disk());
     let count = count.min(needed);
-    if let Some(words) = short_lie(world.slots()[id.index()].lie, lang) {
+    let lie = short_lie(world.slots()[id.index()].lie, lang);
+    facts.inspect(|| {
+        let subject = if replica.is_changing() { lang.pick("new view", "新视图") } else { label };
+        let tally = pbft.votes.then(|| format!("{subject} {count}/{needed}"));
+        [row_if(lang.pick("tally", "计票"), lie.map(str::to_owned).or(tally), true)]
+    });
+    if let Some(words) = lie {
         facts.show(Fact::new("votes", "", vec![Piece::Bad(words.to_owned())]));
         if is_primary && has_two_quorums(world, id) {
             facts.show(Fact::new("quorum", "", vec![Piece::Bad(say!(lang, "in both quorums", "同时属于两组"))]));

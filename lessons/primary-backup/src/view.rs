@@ -13,12 +13,19 @@ use engine::i18n::{Lang, say};
 use engine::protocols::served::Message as Sent;
 use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::register::command;
-use kit::scene::{NodeKind, Pictogram, Tint, Zone, decimal};
+use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Tint, Zone, decimal};
 use kit::session::{Lesson, Logs, Params, Picture, ViewRow};
 use kit::{joined, row};
 
 /// How many records or events the State tab shows: the last.
 const ROWS_MAX: usize = 8;
+
+const COLUMNS: &[Column] = &[
+    Column::fact("view", ("view", "视图")),
+    Column::variable("committed", ("committed", "已提交")),
+    Column::log(("log", "日志")),
+];
+const LEASES: &[Column] = &[COLUMNS[0], Column::fact("lease", ("lease", "租约")), COLUMNS[2]];
 
 impl Picture for PrimaryBackupLesson {
     type Memo = ();
@@ -33,6 +40,13 @@ impl Picture for PrimaryBackupLesson {
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let server = Self::protocol(params).server;
+        (server.replicas > 2).then_some(match server.leases {
+            true => &const { NodeTable::ring(Pictogram::Server, LEASES) },
+            false => &const { NodeTable::ring(Pictogram::Server, COLUMNS) },
+        })
     }
     fn logs(_: &Params) -> Option<Logs<Store>> {
         Some(logs::logs())

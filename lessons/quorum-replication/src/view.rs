@@ -7,11 +7,11 @@ pub use plates::{VALUES_MAX, facts, newest, tint, unaware};
 use super::setup::is_about_conflicts;
 use super::words::{asked, dot, keyed, value, vector};
 use super::{QuorumReplicationLesson, outlook};
-use crate::protocol::{Client, Disk, Phase, Quorums, Register, Running};
+use crate::protocol::{Client, Disk, Phase, Quorums, Register, Running, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::register::request_rows;
-use kit::scene::{SceneSet, Tint, Zone};
+use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Params, Picture, ViewRow};
 use kit::{joined, row, strung};
 
@@ -19,11 +19,23 @@ use kit::{joined, row, strung};
 const READ: Tint = Tint(5);
 pub const WRITE: Tint = Tint(3);
 
+const COPY: Column = Column::fact("copy", ("has", "存有"));
+const STATES: &[Column] = &[COPY, Column::fact("state", ("state", "状态"))];
+const VECTORS: &[Column] = &[COPY, Column::variable("version vector", ("version vector", "版本向量"))];
+
 impl Picture for QuorumReplicationLesson {
     type Memo = ();
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params), is_about_conflicts(params))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let quorums = Self::protocol(params);
+        let has_vectors = is_about_conflicts(params) && !quorums.variants.has(Variant::LatestWins);
+        (quorums.servers() > 2).then_some(match has_vectors {
+            true => &const { NodeTable::ring(Pictogram::Server, VECTORS) },
+            false => &const { NodeTable::ring(Pictogram::Server, STATES) },
+        })
     }
     fn name(world: &World<Quorums>, id: NodeId) -> String {
         name(world.protocol(), id)

@@ -1,9 +1,10 @@
 //! Why the cluster has survived a fault, or what it waits for.
 
 use crate::outlook::{Reach, answers, best, outlook};
-use crate::protocol::{Message, Note, Raft};
+use crate::protocol::{Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
+use engine::protocols::variants::Variants;
 use engine::sim::{Input, NodeId, What};
 use kit::session::Aftermath;
 
@@ -15,7 +16,8 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
         return outlook(world, lang).sentence;
     };
     let need = all / 2 + 1;
-    if let Some(words) = after_drop(aftermath, leader, (need, all), lang) {
+    if let Some(words) = replaced(aftermath, leader, lang).or_else(|| after_drop(aftermath, leader, (need, all), lang))
+    {
         return words;
     }
     if !aftermath.notes().any(|(_, note)| matches!(note, Note::BecameLeader { .. })) {
@@ -30,21 +32,111 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     }
     let words = say!(
         lang,
-        "S{leader} leads and reaches {near} of {all} servers. {need} are enough to elect it and to commit.",
-        "S{leader} 是领导者，能联系到 {all} 台中的 {near} 台。当选和提交都只需 {need} 台。"
+        "S{leader} leads and reaches {near} of {all} servers, after a follower's timer ran out and began an election. ",
+        "一个跟随者的计时器超时，引发了选举；现在 S{leader} 是领导者，能联系到 {all} 台中的 {near} 台。"
     );
     let term = |id: NodeId| world.slots()[id.index()].disk.current_term;
     match raft.server_ids().find(|id| leads(world, *id) && term(*id) < term(leader)) {
-        Some(old) => words + &say!(lang, " S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
+        Some(old) => words + &say!(lang, "S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
         None => match deposed(aftermath, term(leader)) {
             Some(old) => say!(
                 lang,
                 "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {near} of {all} servers.",
                 "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {near} 台。"
             ),
-            None => words,
+            None => {
+                words
+                    + &repeated(aftermath, leader, lang).unwrap_or_else(|| {
+                        say!(
+                            lang,
+                            "{need} servers are enough to elect it and to commit.",
+                            "当选和提交都只需 {need} 台。"
+                        )
+                    })
+            }
         },
     }
+}
+
+/// Why a request that the leader's log has more than once does no harm.
+fn repeated(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+    let log = &aftermath.world.slot(leader)?.disk.log;
+    aftermath.notes().find_map(|(_, note)| {
+        let Note::DuplicateIgnored { client, sequence } = *note else { return None };
+        log.entries().iter().filter(|it| (it.client, it.sequence) == (client, sequence)).nth(1)?;
+        aftermath.notes().find(|(id, note)| match **note {
+            Note::ClientRetried { sequence: it, .. } | Note::ClientRedirected { sequence: it, .. } => {
+                (*id, it) == (client, sequence)
+            }
+            _ => false,
+        })?;
+        let client = client.0 - aftermath.world.protocol().servers + 1;
+        Some(say!(
+            lang,
+            "C{client} sent its request again, so the log repeats it, but it is applied only once.",
+            "C{client} 重发了请求，所以它在日志中重复出现，但只会应用一次。"
+        ))
+    })
+}
+
+/// Why a server has deleted an entry, and what has become of the write in it.
+fn replaced(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+    let world = aftermath.world;
+    // A broken rule or a lost disk can undo a committed entry too.
+    if world.protocol().variants != Variants::NONE || world.last_data_loss().is_some() {
+        return None;
+    }
+    let mut words = None;
+    for (id, note) in aftermath.notes() {
+        let Note::Truncated { from } = *note else { continue };
+        // A later leader may bring the deleted entry back (figure 8).
+        if world.slot(id)?.disk.log.term_at(from) != world.slot(leader)?.disk.log.term_at(from) {
+            continue;
+        }
+        if let Some(client) = resender(aftermath, id, from, leader) {
+            let client = client.0 - world.protocol().servers + 1;
+            return Some(say!(
+                lang,
+                "S{id}'s copy of the write was never committed, so it was replaced. The write took effect because C{client} sent it again.",
+                "S{id} 保存的那条写入从未提交，所以被覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
+            ));
+        }
+        words = Some(say!(
+            lang,
+            "S{id}'s entry {from} was never committed, so it was replaced by the one that the leader, S{leader}, has there.",
+            "S{id} 的条目 {from} 从未提交，所以被替换成了领导者 S{leader} 在该位置的条目。"
+        ));
+    }
+    words
+}
+
+/// The client whose write an `old` leader had at this index, if it succeeded only as a newer entry, after a retry.
+fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId) -> Option<NodeId> {
+    let mut records = aftermath.records.iter();
+    // The entry is gone from the log, but the messages that carried it still tell what it was.
+    let lost = records.find_map(|record| {
+        let What::Sent { from, payload, .. } = &record.what else { return None };
+        let Message::AppendEntries(append) = &**payload else { return None };
+        append.entries.get(index.checked_sub(append.prev_log_index + 1)? as usize).filter(|_| *from == old)
+    })?;
+    let (request, mut is_resent) = ((lost.client, lost.sequence), false);
+    let log = &aftermath.world.slot(leader)?.disk.log;
+    let kept = log.entries().iter().find(|it| (it.client, it.sequence) == request)?;
+    for record in records {
+        match &record.what {
+            What::Noted {
+                node,
+                note: Note::ClientRetried { sequence, .. } | Note::ClientRedirected { sequence, .. },
+            } => {
+                is_resent |= (*node, *sequence) == request;
+            }
+            What::Replied { node, op, reply: Some(Reply::Written) } if (*node, *op) == request => {
+                return (is_resent && kept.term > lost.term).then_some(*node);
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 /// A server that has stepped down for this term, and was no candidate since the fault.

@@ -11,7 +11,7 @@ use crate::protocol::{AppendResult, Disk, Entry, Index, Message, Raft, Server};
 use crate::words::term_tint;
 use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
-use kit::scene::{self, Cell, Point, SceneSet, Zone};
+use kit::scene::{self, Cell, Column, NodeTable, Pictogram, Point, SceneSet, Zone};
 use kit::session::{Logs, Params, Picture, Place, ViewRow};
 use kit::{NOBODY, joined, number, placed, row};
 
@@ -19,6 +19,15 @@ use kit::{NOBODY, joined, number, placed, row};
 const CELLS_MAX: usize = 7;
 /// How many entries of a log the State tab shows: the last.
 const ENTRIES_MAX: usize = 8;
+
+static TABLE: NodeTable = NodeTable::ring(
+    Pictogram::Server,
+    &[
+        Column::fact("term", ("term", "任期")),
+        Column::variable("votedFor", ("voted for", "投票给")),
+        Column::log(("log", "日志")),
+    ],
+);
 
 impl Picture for RaftLesson {
     type Memo = ();
@@ -34,6 +43,9 @@ impl Picture for RaftLesson {
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let chosen = params.of(&PARAMS);
         plates::zones(chosen.count("nodes"), chosen.count("clients"))
+    }
+    fn table(_: &Params) -> Option<&'static NodeTable> {
+        Some(&TABLE)
     }
     fn name(world: &World<Raft>, id: NodeId) -> String {
         let servers = world.protocol().servers;

@@ -135,8 +135,10 @@ pub fn note(note: &Note, world: Option<&World<Raft>>, lang: Lang) -> NoteRow {
     kit::notes! { world, lang, match note {
         // It ends a candidacy, and begins no band: a pre-candidate gives up without a note.
         AskedForPreVotes { next_term } => Minor
-            ("asks who would vote for it in term {next_term}", "询问谁愿意在任期 {next_term} 投票给它"), ends state;
+            ("asks who would vote for it in term {next_term}", "询问谁愿意在任期 {next_term} 投票给它"),
+            repeated ("asks # times who would vote for it", "先后 # 次询问谁愿意投票给它"), ends state;
         BecameCandidate { term } => Major ("starts an election for term {term}", "发起任期 {term} 的选举"),
+            repeated ("starts # elections, the last for term {term}", "先后发起 # 次选举，最后一次是任期 {term}"),
             mark Role, moment "timeout" "超时", begins ("asks for votes", "请求投票") {Tint(7)};
         VoteGranted { term, to } => Detail ("votes for {} in term {term}", "在任期 {term} 投票给 {}", name(world, to));
         VoteRefusedOldLog { to, .. } => Minor
@@ -161,8 +163,9 @@ pub fn note(note: &Note, world: Option<&World<Raft>>, lang: Lang) -> NoteRow {
             ("answers {}'s read from its own state, as of entry {index}", "用自己截至第 {index} 个条目的状态答复 {} 的读请求", name(world, client));
         ChangeDeferred { server } => Minor ("cannot let {} join or leave yet", "暂时还不能让 {} 加入或退出", name(world, server));
         ClientRetried { sequence, to } => Minor
-            ("still waits, and tries request {sequence} at {}", "仍在等待，改向 {} 重试请求 {sequence}", name(world, to));
-        ClientRedirected { sequence, to } => Detail
+            ("still waits, and tries request {sequence} at {}", "仍在等待，改向 {} 重试请求 {sequence}", name(world, to)),
+            repeated ("still waits, and tries again # times", "仍在等待，重试了 # 次");
+        ClientRedirected { sequence, to } => Minor
             ("sends request {sequence} to {} instead", "把请求 {sequence} 改发给 {}", name(world, to));
         ClientGaveUp { sequence } => Detail
             ("gives up on request {sequence}, which may have taken effect", "放弃可能已经生效的请求 {sequence}");

@@ -8,7 +8,7 @@ use super::{RedundancyLesson as This, chart, outlook};
 use crate::protocol::{Message, Node, Redundancy, State, priority};
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, Micros, NodeId};
-use kit::scene::{Chart, NodeKind, Pictogram, SceneSet, Tint, Zone};
+use kit::scene::{Chart, Column, NodeKind, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow, Wording};
 use kit::{joined, row, row_if};
 
@@ -22,6 +22,14 @@ const VERSIONS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
 const MESH_MAX: u16 = 5;
 /// Routine messages are worth following only at the start.
 const ROUTINE_FROM: Micros = Micros::from_ms(550);
+
+const STATE: Column = Column::fact("state", ("state", "状态"));
+const WEARING: &[Column] =
+    &[STATE, Column::fact("life", ("mean life", "平均寿命")), Column::fact("share", ("uptime", "可用度"))];
+const STANDBY: &[Column] =
+    &[STATE, Column::fact("timer", ("countdown", "倒计时")), Column::fact("priority", ("priority", "优先级"))];
+const ACTIVE: &[Column] =
+    &[STATE, Column::fact("version", ("version", "版本")), Column::fact("room", ("room", "机房"))];
 
 impl Picture for This {
     type Memo = ();
@@ -38,6 +46,14 @@ impl Picture for This {
     }
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params), lang)
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let plant = Self::protocol(params);
+        (plant.modules > 3 || plant.modules == 3 && plant.is_standby).then_some(match plant.wear {
+            Some(_) => &const { NodeTable::ring(Pictogram::Processor, WEARING) },
+            None if plant.is_standby => &const { NodeTable::ring(Pictogram::Processor, STANDBY) },
+            None => &const { NodeTable::ring(Pictogram::Processor, ACTIVE) },
+        })
     }
     fn sets(world: &Plant, lang: Lang) -> Vec<SceneSet> {
         plates::warning(world.protocol(), lang).into_iter().collect()

@@ -58,9 +58,11 @@ pub fn note(note: &Note, world: Option<&World<Retry>>, lang: Lang) -> NoteRow {
     kit::notes! { world, lang, match note {
         Note::TimedOut { sequence: n, attempt } => Minor
             ("times out waiting for a reply to attempt {attempt} of request {n}", "等待请求 {n} 第 {attempt} 次尝试的回复时超时"),
+            repeated ("times out # times waiting for a reply", "等待回复时超时了 # 次"),
             moment "timeout" "超时";
         Note::WillRetry { sequence: n, attempt, wait } => Minor
-            ("plans attempt {attempt} of request {n} after a wait of {} ms", "准备在 {} 毫秒后对请求 {n} 作第 {attempt} 次尝试", wait.as_ms());
+            ("plans attempt {attempt} of request {n} after a wait of {} ms", "准备在 {} 毫秒后对请求 {n} 作第 {attempt} 次尝试", wait.as_ms()),
+            repeated ("plans another attempt # times", "先后 # 次准备重试");
         Note::StoppedTrying { sequence: n, why: Why::Attempts } => Minor
             ("has no attempts left for request {n}, and stops calling the service for it", "用完了请求 {n} 的尝试次数，不再为它调用服务");
         Note::StoppedTrying { sequence: n, why: Why::Budget } => Minor

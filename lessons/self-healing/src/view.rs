@@ -8,7 +8,7 @@ use super::{SelfHealingLesson, outlook};
 use crate::protocol::{CACHES, Healing, Message, Mode, Node, Phase, Process, STORE, Timer};
 use engine::i18n::Lang;
 use engine::sim::{InFlight, Micros, NodeId};
-use kit::scene::{NodeKind, Pictogram, Piece, TimerArc, Tint, Zone};
+use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Piece, TimerArc, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow, short};
 use kit::{arc, joined, row};
 
@@ -20,6 +20,8 @@ pub const FAILED: Tint = Tint(6);
 const WITHDRAWN: Tint = Tint(7);
 /// More workers than this are drawn as dots.
 const NAMED_MAX: u16 = 5;
+
+const COLUMNS: &[Column] = &[Column::fact("runs", ("runs", "运行")), Column::fact("plan", ("plan", "计划"))];
 
 impl Picture for SelfHealingLesson {
     type Memo = ();
@@ -42,6 +44,10 @@ impl Picture for SelfHealingLesson {
     }
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         zones::zones(&Self::protocol(params), lang)
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).mode == Mode::Reconcile)
+            .then_some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
     }
     fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang).map(str::to_owned)

@@ -11,18 +11,24 @@ use crate::protocol::{Abd, Operation, Phase, Stamp, Timer};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::register::queue_row;
-use kit::scene::{SceneSet, Shape, Tint, Zone};
+use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
 use kit::{arc, is_down, joined, row, row_if};
 
 /// The stage has room for this many quorums.
 const SETS_MAX: usize = 3;
 
+const COLUMNS: &[Column] =
+    &[Column::variable("value", ("value", "值")), Column::variable("stamp", ("stamp", "版本戳"))];
+
 impl Picture for SharedMemoryLesson {
     type Memo = ();
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        (Self::protocol(params).servers > 5).then_some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
     }
     fn side(world: &World<Abd>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         crate::outlook::side(world, nodes, lang)

@@ -6,10 +6,10 @@ pub use plates::{current, facts};
 
 use super::TransactionsLesson as This;
 use super::books::{World, balances, capital, coordinator, pending};
-use crate::protocol::Transactions;
+use crate::protocol::{Mode, Transactions};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
-use kit::scene::{Chart, ChartBar, ChartPlot, NodeKind, Pictogram, SceneSet, Tint, Zone};
+use kit::scene::{Chart, ChartBar, ChartPlot, Column, NodeKind, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Params, Past, Picture, Place, Sampling};
 use kit::spot;
 
@@ -19,6 +19,12 @@ const BOOKED: Tint = Tint(3);
 const COMPENSATED: Tint = Tint(5);
 const LOSS: Tint = Tint(6);
 const CANCELLED: Tint = Tint(7);
+
+const COLUMNS: &[Column] = &[
+    Column::fact("balance", ("balance", "余额")),
+    Column::fact("log", ("log", "日志")),
+    Column::fact("lock", ("account", "账户")),
+];
 
 impl Picture for This {
     type Memo = ();
@@ -49,6 +55,12 @@ impl Picture for This {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
+    }
+
+    /// A saga's banks never ask each other, so a row of three plates leaves room.
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let Transactions { banks, mode, .. } = Self::protocol(params);
+        (banks > 3 || banks == 3 && mode != Mode::Saga).then_some(&const { NodeTable::ring(Pictogram::Bank, COLUMNS) })
     }
 
     fn sets(world: &World, lang: Lang) -> Vec<SceneSet> {

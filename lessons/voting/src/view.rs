@@ -5,7 +5,7 @@ use super::{Mode, VotingLesson, World, outlook};
 use crate::protocol::Voting;
 use engine::i18n::Lang;
 use engine::sim::NodeId;
-use kit::scene::{NodeKind, Point, SceneSet, Tint, Zone, ring};
+use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Point, SceneSet, Tint, Zone, ring};
 use kit::session::{Lesson, NodeFacts, Params, Picture, Place, ViewRow};
 
 /// The colour for correct or agreed.
@@ -48,6 +48,17 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     facts.inspect(|| each!(Voting, world.protocol() => |M, its| M::rows(its, world, id, lang)));
 }
 
+const MODULES: &[Column] = &[Column::fact("input", ("computes", "计算")), Column::fact("answer", ("answer", "答案"))];
+const COPIES: &[Column] = &[
+    Column::variable("votes", ("votes", "票数")),
+    Column::fact("copy", ("copy", "副本")),
+    Column::variable("intention", ("intention", "待定的更新")),
+];
+const ORDER: Column = Column::fact("order", ("order", "命令"));
+const REPORT: Column = Column::fact("report", ("report", "转告"));
+const ONE_REPORT: &[Column] = &[ORDER, REPORT];
+const REPORTS: &[Column] = &[ORDER, REPORT, Column::fact("last", ("report", "转告"))];
+
 impl Picture for VotingLesson {
     type Memo = ();
 
@@ -56,6 +67,15 @@ impl Picture for VotingLesson {
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         each!(Voting, Self::protocol(params) => |M, its| M::zones(&its))
+    }
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        Some(match Self::protocol(params) {
+            Voting::Majority(its) if its.voters == 1 => &const { NodeTable::row(Pictogram::Processor, MODULES) },
+            Voting::Majority(_) => &const { NodeTable::ring(Pictogram::Processor, MODULES) },
+            Voting::Quorum(_) => &const { NodeTable::row(Pictogram::Disk, COPIES) },
+            Voting::Byzantine(its) if its.generals == 3 => &const { NodeTable::ring(Pictogram::Flag, ONE_REPORT) },
+            Voting::Byzantine(_) => &const { NodeTable::ring(Pictogram::Flag, REPORTS) },
+        })
     }
     fn kind(world: &World, id: NodeId, lang: Lang) -> NodeKind {
         each!(Voting, world.protocol() => |M, its| M::kind(its, id, lang))

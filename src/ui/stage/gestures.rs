@@ -35,17 +35,18 @@ pub(in crate::ui) static GESTURES_SLOT: Slot<Gestures> = Slot::new();
 
 pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board, overlay: Stage::overlay };
 
-/// On a narrow stage a resting message may lie off its link, so one that can be caught names its recipient.
+/// On a story's narrow stage a resting message may lie off its link, so one that can be caught names its recipient.
 fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) -> (Board, DrawnMarks) {
-    let addressed = (staging.is_catching && showing.resting && layout.size.x < NARROW_PX).then(|| {
-        let mut addressed = staging.clone();
-        for (message, capsule) in staging.scene.messages.iter().zip(&mut addressed.capsules) {
-            if let Some((capsule, to)) = capsule.as_mut().zip(staging.scene.nodes.get(message.to.index())) {
-                capsule.verb = format!("→{} {}", to.name, capsule.verb);
+    let addressed =
+        (staging.is_catching && !staging.has_list && showing.resting && layout.size.x < NARROW_PX).then(|| {
+            let mut addressed = staging.clone();
+            for (message, capsule) in staging.scene.messages.iter().zip(&mut addressed.capsules) {
+                if let Some((capsule, to)) = capsule.as_mut().zip(staging.scene.nodes.get(message.to.index())) {
+                    capsule.verb = format!("→{} {}", to.name, capsule.verb);
+                }
             }
-        }
-        addressed
-    });
+            addressed
+        });
     Board::marked(addressed.as_ref().unwrap_or(staging), marks, layout, showing)
 }
 

@@ -2,9 +2,11 @@
 //! steps.
 
 pub(super) mod gestures;
+pub(super) mod in_flight;
 mod keys;
 pub(super) mod menus;
 mod message;
+pub(super) mod node_table;
 mod painter;
 mod parts;
 pub mod pick;
@@ -233,6 +235,7 @@ impl Component for Stage {
             // An animation starts again when its name changes.
             (self.glide.1 > 0).then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide.1 as usize % 2]),
             props.named.part.map(Part::class),
+            self.layout.has_discs.then_some("stage__svg--discs"),
         );
         html! {
             <svg ref={self.svg.clone()} {class} role="group" aria-label={words::STAGE.get(lang)}
@@ -281,7 +284,8 @@ impl Stage {
     fn zoom(&self, props: &StageProps) -> f64 {
         let within = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
         let far = if props.marks.is_some() { FAR_IN_PLAY } else { FAR };
-        let least = if props.is_compact { Point { y: 0.0, ..LEAST } } else { LEAST };
+        let least =
+            if props.is_compact || props.staging.has_discs(self.size.x) { Point { y: 0.0, ..LEAST } } else { LEAST };
         let drawn = match (props.staging.is_beside_main_picture(), props.far) {
             (true, true) => FAR_BESIDE_LOGS,
             (true, false) => TALL,

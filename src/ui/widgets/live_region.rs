@@ -14,10 +14,11 @@ pub struct Props {
     pub text: AttrValue,
 }
 
-/// Announces a text when it changes, at most once every [`PAUSE_MS`].
+/// Announces the lines of a text that are new, at most once every [`PAUSE_MS`].
 #[component]
 pub fn Live(props: &Props) -> Html {
     let said = use_state(|| props.text.clone());
+    let heard = use_mut_ref(|| props.text.clone());
     let waiting = use_mut_ref(|| None::<Timeout>);
     let latest = use_mut_ref(|| props.text.clone());
     {
@@ -28,7 +29,12 @@ pub fn Live(props: &Props) -> Html {
             if timer.is_none() {
                 let waiting = waiting.clone();
                 *timer = Some(Timeout::new(PAUSE_MS, move || {
-                    said.set(latest.borrow().clone());
+                    let text = latest.borrow().clone();
+                    let before = heard.replace(text.clone());
+                    let new = Vec::from_iter(text.lines().filter(|line| before.lines().all(|old| old != *line)));
+                    if !new.is_empty() || text.is_empty() {
+                        said.set(new.join(" ").into());
+                    }
                     waiting.borrow_mut().take();
                 }));
             }

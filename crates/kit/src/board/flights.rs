@@ -57,13 +57,17 @@ impl Traffic<'_> {
         let (mut own, mut over_plates, mut shared) = (Svg::default(), Svg::default(), Vec::new());
         for (message, courier) in staging.scene.messages.iter().zip(couriers).filter(|it| is_shown(it.0)) {
             let (is_periodic, ends) = (is_periodic(message), (message.from, message.to));
+            let is_stopped = staging.has_list && staging.partition.is_some() && message.leg.until_ppm < 1_000_000;
             courier.has_arrow = !is_crowd && (!is_periodic || courier.look.has_words() && !self.showing.resting);
             if courier.has_arrow {
-                self.own_arrow(message, courier, &mut own, &mut over_plates);
+                // The list names the receiver of a message that the wall will stop, so its arrow can end there.
+                let end = is_stopped.then(|| staging.rift_on(ends, courier.lane)).flatten();
+                let lane = end.map_or(courier.lane, |end| courier.lane.piece(0.0, end));
+                self.own_arrow(message, courier, lane, &mut own, &mut over_plates);
                 // Where its arrowhead is in sight, a tip that points elsewhere would mislead.
                 let covered = 2.0 * (reach_px(courier.look.heading, courier.look.size()) + HEAD);
                 courier.look.has_tip = courier.lane.from.distance(courier.lane.to) < covered;
-            } else if message.lost.is_none() && (self.showing.resting || !is_periodic) {
+            } else if message.lost.is_none() && (self.showing.resting && !is_stopped || !is_periodic) {
                 match shared.binary_search_by_key(&ends, |(ends, _)| *ends) {
                     Err(place) if is_periodic => shared.insert(place, (ends, Tint::NEUTRAL)),
                     Err(place) => shared.insert(place, (ends, message.glyph.tint)),
@@ -88,13 +92,13 @@ impl Traffic<'_> {
         Flights { shared: known.1.clone(), own: own.text.into(), over_plates: over_plates.text.into() }
     }
 
-    fn own_arrow(&self, message: &SceneMessage, courier: &Courier, svg: &mut Svg, over_plates: &mut Svg) {
+    fn own_arrow(&self, message: &SceneMessage, courier: &Courier, lane: Way, svg: &mut Svg, over_plates: &mut Svg) {
         let class = if message.glyph.shape == Shape::Pill { "flight flight--client" } else { "flight" };
         open(svg, class, message.glyph.tint, (message.from, message.to));
         if message.lost.is_none() {
-            ahead(svg, courier.lane, HEAD);
+            ahead(svg, lane, HEAD);
             over_plates.open(&tinted(class, message.glyph.tint));
-            ahead(over_plates, courier.lane, HEAD);
+            ahead(over_plates, lane, HEAD);
             over_plates.close();
         }
         let part = Courier::progress(message, self.showing.now);

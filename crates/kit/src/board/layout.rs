@@ -24,6 +24,9 @@ const DOT_RADIUS: f64 = 20.0;
 /// On a backdrop, a node no larger than this stays as narrow as the lesson has it.
 const SMALL_RADIUS: f64 = 30.0;
 
+/// The diameter of a disc.
+const DISC: f64 = 38.0;
+
 /// The place and the size of a node.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub struct Seat {
@@ -35,8 +38,8 @@ pub struct Seat {
     pub aside: bool,
     /// The width of the stage, for a plate without a zone: its tabs may be wider than it is.
     pub loose_in: Option<f64>,
-    /// Zero for a dot.
-    width: f64,
+    /// Zero for a dot. Of a disc, it is the width of its caption.
+    pub width: f64,
     anchor: Anchor,
     /// Seats of one group have one size.
     group: usize,
@@ -75,8 +78,10 @@ impl Seat {
         }
     }
 
-    fn settle(&mut self, stage: Point) {
-        if !self.is_dot() {
+    fn settle(&mut self, stage: Point, is_disc: bool) {
+        if is_disc && !self.is_dot() {
+            self.area.size = at(DISC, DISC);
+        } else if !self.is_dot() {
             let foot = if self.rows > 0 { 9.0 } else { 2.0 };
             let height = self.header_height() + self.row_height() * f64::from(self.rows) + foot;
             self.area.size = at(self.width.min(stage.x - 2.0 * MARGIN), height);
@@ -121,6 +126,10 @@ pub struct Layout {
     pub size: Point,
     /// Whether a wide stage leaves out the nodes that stand aside even where a card has no pins, as a tall one does.
     pub is_compact: bool,
+    /// Whether the nodes are discs.
+    pub has_discs: bool,
+    /// See [`Staging::has_list`]. Such a stage leaves no node out.
+    pub(super) has_list: bool,
     /// The size of the smallest letters.
     pub(super) letters: f64,
     pub(super) seats: Vec<Seat>,
@@ -133,7 +142,7 @@ pub struct Layout {
     pub(super) labels: RefCell<Vec<Decided>>,
     pub(super) thin_arrows: RefCell<ThinArrows>,
     drawn: RefCell<Option<Drawn>>,
-    partition: Option<Partition>,
+    pub(super) partition: Option<Partition>,
     zones: Vec<Zone>,
     /// For each node without a zone: its place, and the most facts that it has had.
     places: Vec<(Point, u8)>,
@@ -155,8 +164,11 @@ impl Layout {
             (node.at, known.map_or(rows, |known| rows.max(known.1)))
         });
         let places: Vec<_> = places.collect();
-        if (size, &places, &staging.zones) == (self.size, &self.places, &self.zones)
+        let has_discs = staging.has_discs(size.x);
+        let zones = if has_discs { &staging.discs } else { &staging.zones };
+        if (size, &places, zones) == (self.size, &self.places, &self.zones)
             && staging.partition == self.partition
+            && staging.has_list == self.has_list
         {
             return;
         }
@@ -170,25 +182,29 @@ impl Layout {
             is_compact: self.is_compact,
             letters,
             fit: Fit::stretched(size),
-            zones: staging.zones.clone(),
-            partition: staging.partition.clone(),
+            has_list: staging.has_list,
+            has_discs,
+            zones: zones.clone(),
+
             labels: self.labels.take().into(),
             places,
             ..Self::default()
         };
         self.seat_by_places(staging);
-        for (group, zone) in staging.zones.iter().enumerate() {
+        for (group, zone) in zones.iter().enumerate() {
             self.seat_zone(zone, group);
         }
         self.make_room();
-        if let Some(partition) = &staging.partition {
-            (partition.gather)(partition, staging, self);
-        }
+
         self.size = size;
         for area in self.seats.iter_mut().map(|seat| &mut seat.area).chain(&mut self.history) {
             area.at.y += above;
         }
-        for zone in staging.zones.iter().filter(|zone| !zone.caption.is_empty()) {
+        if let Some(partition) = &staging.partition {
+            let wall = (partition.gather)(partition, staging, self);
+            self.partition = Some(Partition { wall, ..partition.clone() });
+        }
+        for zone in zones.iter().filter(|zone| !zone.caption.is_empty()) {
             let areas = zone.nodes.iter().map(|id| self.seat(*id).area);
             if let Some(mut area) = areas.reduce(joined).map(|area| grown(area, 8.0)) {
                 (area.at.y, area.size.y) = (area.at.y - CAPTION / 2.0, area.size.y + CAPTION);
@@ -286,7 +302,7 @@ impl Layout {
     /// Shrinks plates, a group at a time, until none meets another node.
     fn make_room(&mut self) {
         loop {
-            self.seats.iter_mut().for_each(|seat| seat.settle(self.size));
+            self.seats.iter_mut().for_each(|seat| seat.settle(self.size, self.has_discs));
             let Some((group, across)) = self.crowded() else {
                 return;
             };

@@ -11,6 +11,7 @@ use std::rc::Rc;
 /// How far each direction of a link that is cut one way is from the middle.
 const LANE: f64 = 7.0;
 /// If more links than this cross a partition, their stubs would bury the stage, and the rift stands for them.
+/// It always does among discs, and so do the sides' tints where there is no wall.
 const PARTED_MAX: usize = 12;
 
 /// The classes and the content of each link.
@@ -28,7 +29,9 @@ pub fn draw(
     let rifts = |link: &SceneLink| {
         staging.rift_on((link.a, link.b), link.way).zip(staging.rift_on((link.b, link.a), link.way.back()))
     };
-    let has_stubs = focus.is_none() && links.iter().filter_map(rifts).count() <= PARTED_MAX;
+    let has_wall = staging.partition.as_ref().is_some_and(|partition| partition.wall.is_some());
+    let has_stubs =
+        focus.is_none() && has_wall && !layout.has_discs && links.iter().filter_map(rifts).count() <= PARTED_MAX;
     let is_left_out = |link: &SceneLink| {
         let is_other =
             (link.cut_ab || link.cut_ba) && focus.is_some_and(|it| !it.contains(&link.a) && !it.contains(&link.b));

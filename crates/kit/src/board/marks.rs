@@ -69,7 +69,9 @@ impl Marks {
         for remedy in self.remedies.iter().filter(|_| self.remedies.len() <= BUTTONS_MAX) {
             let size = at(f64::max(font.width(remedy.label) + 20.0, TARGET), BUTTON);
             let on_edge = match remedy.place {
-                RemedyPlace::Node(id) if !layout.seat(id).is_dot() => take_edge(room, layout.seat(id).area, size),
+                RemedyPlace::Node(id) if !layout.seat(id).is_dot() && !layout.has_discs => {
+                    take_edge(room, layout.seat(id).area, size)
+                }
                 _ => None,
             };
             let Some(place) = on_edge.or_else(|| take(room, Self::place_of(remedy.place, staging, layout)?, size))
@@ -100,6 +102,12 @@ impl Marks {
 
     fn place_of(place: RemedyPlace, staging: &Staging, layout: &Layout) -> Option<Point> {
         Some(match place {
+            // Beside a disc, and away from the middle, where the arrows are.
+            RemedyPlace::Node(id) if layout.has_discs => {
+                let disc = layout.seat(id).area.at;
+                let outward = at(disc.x - layout.size.x / 2.0, disc.y - layout.size.y / 2.0);
+                at(disc.x + TARGET.copysign(outward.x), disc.y + BUTTON.copysign(outward.y))
+            }
             RemedyPlace::Node(id) => {
                 let plate = layout.seat(id).area;
                 at(plate.at.x - plate.size.x / 4.0, plate.at.y + plate.size.y / 2.0)

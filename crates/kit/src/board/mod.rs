@@ -5,8 +5,10 @@
 
 mod backdrop;
 mod capsule;
+mod disc;
 mod flaws;
 mod flights;
+mod gathering;
 mod ground;
 mod history;
 mod labelling;
@@ -40,7 +42,7 @@ pub use staging::{Card, Ending, Plate, Staging, Trail};
 pub use svg::{joined, segment, within};
 pub use traffic::Courier;
 
-use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, Site, TimerArc};
+use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, SceneNode, Site, TimerArc};
 use engine::i18n::Lang;
 use engine::sim::{MessageId, Micros, NodeId};
 use labelling::Candidate;
@@ -115,10 +117,11 @@ pub struct Board {
 /// Messages, and what each says.
 type Messages<'a> = (&'a [SceneMessage], &'a [Option<Capsule>]);
 
-/// What only a card or a run that stands still needs. As a table, it stays out of the page's first load.
+/// What only a card, free play or a paused run needs. As a table, it stays out of the page's first load.
 struct Still {
     /// Pins read the plates.
     plates: fn(&[Plate]) -> Vec<Plate>,
+    disc: fn(&SceneNode, &Plate, &Layout, Showing) -> plate::Drawn,
     choose_labels: fn(&Card, &Layout) -> Card,
     trails: fn(&mut Traffic, &Staging, &mut Svg) -> Rc<str>,
     name: fn(&[Candidate], &Staging, &mut Vec<MessageId>) -> Vec<MessageId>,
@@ -128,6 +131,7 @@ struct Still {
 
 static STILL: Still = Still {
     plates: <[Plate]>::to_vec,
+    disc: disc::draw,
     choose_labels: trails::choose_labels,
     trails: |traffic, staging, notes| traffic.trails(staging, notes),
     name: resting::name,
@@ -181,7 +185,7 @@ impl Board {
             (verdicts, board.lamp_words) = (verdicts + &markup, board.lamp_words + &words);
         }
         board.lamps = verdicts.into();
-        board.draw_nodes((&staging, &source.plates), layout, card, concerned.as_deref(), showing);
+        board.draw_nodes((&staging, &source.plates), layout, card, concerned.as_deref(), still, showing);
         board.ground = ground::draw(&staging, card, layout, &mut board.room, &mut notes, showing.lang);
         for link in staging.scene.links.iter_mut().filter(|_| card.dims()) {
             link.used = false;
@@ -239,6 +243,7 @@ impl Board {
         layout: &Layout,
         card: &Card,
         concerned: Option<&[NodeId]>,
+        still: Option<&Still>,
         showing: Showing<'_>,
     ) {
         let is_small = layout.is_compact || layout.is_tall();
@@ -246,7 +251,10 @@ impl Board {
             let seat = layout.seat(node.id);
             let is_other = concerned.is_some_and(|nodes| !nodes.contains(&node.id));
             let pinned = |fact: &str| card.points_at(node.id, fact);
-            let mut drawn = plate::draw(node, plate, seat, layout.letters, &pinned, showing);
+            let mut drawn = match still.filter(|_| layout.has_discs && !seat.is_dot()) {
+                Some(still) => (still.disc)(node, plate, layout, showing),
+                None => plate::draw(node, plate, seat, layout.letters, &pinned, showing),
+            };
             let mut class = plate::class(node, seat);
             class += if Site::is_dark(&staging.sites, node.id) { " node--offline" } else { "" };
             class += if card.actor == Some(node.id) { " node--actor" } else { "" };
@@ -259,7 +267,8 @@ impl Board {
                 self.room.absent.push(node.id);
             } else {
                 class += if is_other && card.dims() { " node--dim" } else { "" };
-                self.room.seat(node.id, seat.area, &mut drawn);
+                // A pin lies across a node's edge, where it would cover a disc's name.
+                self.room.seat(node.id, svg::grown(seat.area, if layout.has_discs { 5.0 } else { 0.0 }), &mut drawn);
             }
             self.arcs.append(&mut drawn.arcs);
             self.countdowns.append(&mut drawn.countdowns);

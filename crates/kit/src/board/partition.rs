@@ -1,21 +1,29 @@
-//! A partition: its sides on pale grounds, the rift between them, and plates that move to their side.
+//! A partition: its sides on pale grounds, and the rift between them, which is drawn as a wall.
 
+use super::gathering::gather;
 use super::layout::Layout;
 use super::room::Room;
 use super::staging::Staging;
-use super::svg::{Font, Svg, at, chip_width, pair, segment};
-use crate::scene::{Area, Point, STAGE, Scene, SceneLink, Way, borders, groups, on_circle};
+use super::svg::{Font, Svg, at, chip_width, grown, holds, pair, segment};
+use crate::scene::{Area, Point, STAGE, Scene, SceneLink, Way, borders, groups};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
-
-/// Sides are apart if a straight line passes between the middles of their plates with so much room.
-const APART: f64 = 40.0;
 
 /// The rift keeps equally far from places that lie so far within the plates, so that a wide plate has more room.
 const INSET: f64 = 40.0;
 
 /// The rift leaves so much room on either side of an open link.
 const GAP: f64 = 13.0;
+
+/// At how many places a way is compared with the wall.
+const LOOKS: u8 = 24;
+
+/// A wall is bent round so many links at most, and only where they keep this far from the other side.
+const BENDS_MAX: usize = 4;
+const CLEARANCE: f64 = 14.0;
+
+/// Without a wall, the tint of a side reaches so far beyond each of its nodes.
+const HALO: f64 = 6.0;
 
 /// Nodes that no cut keeps apart.
 #[derive(Clone, PartialEq, Debug)]
@@ -26,12 +34,17 @@ pub struct Side {
     pub verdict: Option<String>,
 }
 
+/// The places besides the nodes that a wall keeps its distance from, each with its side. They bend it round open links.
+pub(super) type Wall = Vec<(Point, usize)>;
+
 /// The sides, with the code that draws them. A first visit has no partition, and so does not load that code.
 #[derive(Clone)]
 pub struct Partition {
     /// There are two or more.
     pub sides: Vec<Side>,
-    pub(super) gather: fn(&Self, &Staging, &mut Layout),
+    /// `None` if the layout has found no places between which a wall would cross only cut links.
+    pub(super) wall: Option<Wall>,
+    pub(super) gather: fn(&Self, &Staging, &mut Layout) -> Option<Wall>,
     pub(super) draw: fn(&Self, &Staging, &Layout, (&mut Room, &mut Svg), Lang) -> String,
     pub(super) crossing: fn(&Self, &Scene, (NodeId, NodeId), Way) -> Option<f64>,
 }
@@ -122,10 +135,14 @@ fn with_gaps(
 ) -> Vec<(Point, Point)> {
     let is_drawn = |link: &SceneLink| link.used || servers.contains(&link.a) || servers.contains(&link.b);
     for link in scene.links.iter().filter(|link| is_drawn(link) && is_open(link)) {
-        let corner = |k: u8| link.way.at(f64::from(k) / 8.0);
-        for piece in (0..8).map(|k| (corner(k), corner(k + 1))) {
+        let parts = || (0..20).map(|k| f64::from(k) / 20.0);
+        // In a symmetric layout a line may run along a link, end on it, or pass exactly between two of its pieces.
+        let is_on_link = |place: Point| parts().any(|part| link.way.at(part).distance(place) < GAP / 2.0);
+        lines.retain(|(from, to)| !is_on_link(from.toward(*to, 0.25)) || !is_on_link(from.toward(*to, 0.75)));
+        for piece in parts().map(|part| (link.way.at(part), link.way.at(part + 0.051))) {
             for k in (0..lines.len()).rev() {
-                let Some(part) = intersection(lines[k], piece) else { continue };
+                let longer = (lines[k].0.toward(lines[k].1, -0.01), lines[k].0.toward(lines[k].1, 1.01));
+                let Some(part) = intersection(longer, piece) else { continue };
                 let (from, to) = lines.swap_remove(k);
                 let gap = GAP / from.distance(to);
                 lines.extend((part > gap).then(|| (from, from.toward(to, part - gap))));
@@ -174,15 +191,17 @@ fn cell(site: Point, sites: &[(Point, usize)], size: Point) -> Vec<Point> {
 impl Partition {
     /// A partition with these sides.
     pub fn new(sides: Vec<Side>) -> Self {
-        Self { sides, gather: Self::gather, draw: Self::draw, crossing: Self::crossing }
+        Self { sides, wall: None, gather, draw: Self::draw, crossing: Self::crossing }
     }
 
-    fn side_of(&self, id: NodeId) -> Option<usize> {
+    pub(super) fn side_of(&self, id: NodeId) -> Option<usize> {
         self.sides.iter().position(|side| side.nodes.contains(&id))
     }
 
     fn sites(&self, scene: &Scene) -> Vec<(Point, usize)> {
-        sites(scene, &self.sides.iter().map(|side| &side.nodes[..]).collect::<Vec<_>>())
+        let mut sites = sites(scene, &self.sides.iter().map(|side| &side.nodes[..]).collect::<Vec<_>>());
+        sites.extend(self.wall.iter().flatten());
+        sites
     }
 
     /// The end of the rift that is lowest, or else furthest to the right.
@@ -194,16 +213,20 @@ impl Partition {
             .max_by_key(|place| (place.y + place.x / 4.0) as u32)
     }
 
-    /// How far along a way between two sides it meets the rift.
+    /// How far along a way between two sides it meets the rift. Without a wall, that is its middle.
     fn crossing(&self, scene: &Scene, (from, to): (NodeId, NodeId), way: Way) -> Option<f64> {
         let (own, other) = (self.side_of(from)?, self.side_of(to)?);
-        let sites = (own != other).then(|| self.sites(scene))?;
+        if own == other || self.wall.is_none() {
+            return (own != other).then_some(0.5);
+        }
+        let sites = self.sites(scene);
         let mut parts = (0..=50).map(|k| f64::from(k) / 50.0);
         Some(parts.find(|part| group_at(&sites, way.at(*part)) != own).unwrap_or(1.0))
     }
 
-    fn draw(&self, staging: &Staging, layout: &Layout, (room, notes): (&mut Room, &mut Svg), lang: Lang) -> String {
-        let (mut svg, sites, size) = (Svg::default(), self.sites(&staging.scene), layout.size);
+    /// The ground of each side, and the wall.
+    fn walled(&self, staging: &Staging, size: Point, room: &Room, lang: Lang) -> Svg {
+        let (mut svg, sites) = (Svg::default(), self.sites(&staging.scene));
         for side in 0..self.sides.len() {
             let cells = sites.iter().filter(|site| site.1 == side).map(|site| cell(site.0, &sites, size));
             let outline =
@@ -214,12 +237,38 @@ impl Partition {
             );
         }
         let is_open = |link: &SceneLink| {
-            !(link.cut_ab && link.cut_ba || room.absent.contains(&link.a) || room.absent.contains(&link.b))
+            let is_inner = self.side_of(link.a).is_some_and(|side| Some(side) == self.side_of(link.b));
+            !(is_inner && !link.used
+                || link.cut_ab && link.cut_ba
+                || room.absent.contains(&link.a)
+                || room.absent.contains(&link.b))
         };
         let lines = with_gaps(lines(&sites, size), &staging.scene, &staging.servers, &is_open);
         svg.path("rift", &lines.iter().map(|(from, to)| segment(*from, *to)).collect::<String>());
         let (data, name) = (lines.into_iter().map(zigzag).collect::<String>(), lang.pick("Partition", "网络分区"));
         svg.text += &format!("<path class=\"split\" d=\"{data}\" role=\"img\" aria-label=\"{name}\"/>");
+        svg
+    }
+
+    /// The tint of its side round each node.
+    fn tinted(&self, layout: &Layout, room: &Room, lang: Lang) -> Svg {
+        let mut svg = Svg::default();
+        svg.text += &format!("<g class=\"halos\" role=\"img\" aria-label=\"{}\">", lang.pick("Partition", "网络分区"));
+        for (k, side) in self.sides.iter().enumerate() {
+            for id in side.nodes.iter().filter(|id| !room.absent.contains(id)) {
+                let area = grown(layout.seat(*id).area, HALO);
+                let radius = if layout.has_discs { area.size.x / 2.0 } else { 11.0 + HALO };
+                svg.rect(&format!("tint-{}", k % 7 + 1), area, radius);
+            }
+        }
+        svg.close();
+        svg
+    }
+
+    fn draw(&self, staging: &Staging, layout: &Layout, (room, notes): (&mut Room, &mut Svg), lang: Lang) -> String {
+        let (sites, size) = (self.sites(&staging.scene), layout.size);
+        let svg =
+            if self.wall.is_some() { self.walled(staging, size, room, lang) } else { self.tinted(layout, room, lang) };
         let font = Font::bold(layout.letters);
         for (k, side) in self.sides.iter().enumerate() {
             let Some(words) = &side.verdict else { continue };
@@ -238,60 +287,49 @@ impl Partition {
         svg.text
     }
 
-    /// Where the sides are interleaved, plates of one kind and size change places, so that each side stands together.
-    /// A backdrop may give the places a meaning, so there they stay.
-    fn gather(&self, staging: &Staging, layout: &mut Layout) {
-        let home: Vec<Point> = layout.seats.iter().map(|seat| seat.area.at).collect();
-        if !staging.scene.backdrop.is_empty() || self.is_apart(&home, &staging.servers) {
-            return;
-        }
-        let [across, down] = [|place: Point| place.x + place.y / 1e3, |place: Point| place.y + place.x / 1e3];
-        let axes = if layout.size.x < layout.size.y { [down, across] } else { [across, down] };
-        let [first, second] = axes.map(|axis| self.sorted(staging, layout, axis));
-        let places = if !self.is_apart(&first, &staging.servers) && self.is_apart(&second, &staging.servers) {
-            second
-        } else {
-            first
-        };
-        for (seat, place) in layout.seats.iter_mut().zip(places) {
-            seat.area.at = place;
-        }
-    }
-
-    /// The places of all nodes, with the sides in their order along an axis.
-    fn sorted(&self, staging: &Staging, layout: &Layout, axis: fn(Point) -> f64) -> Vec<Point> {
-        let home = |id: &NodeId| layout.seat(*id).area.at;
-        let rank = |id: &NodeId| {
-            self.side_of(*id)
-                .map_or(0.0, |side| axis(mean(self.sides[side].nodes.iter().map(home))) + side as f64 / 1e3)
-        };
-        let class = |id: &NodeId| (&staging.plates[id.index()].kind, layout.seat(*id).area.size);
-        let mut places: Vec<Point> = layout.seats.iter().map(|seat| seat.area.at).collect();
-        let all = || self.sides.iter().flat_map(|side| &side.nodes);
-        for id in all() {
-            let peers = || all().filter(|other| class(other) == class(id));
-            let before = peers().filter(|other| (rank(other), axis(home(other))) < (rank(id), axis(home(id)))).count();
-            let is_nth =
-                |slot: &&NodeId| peers().filter(|other| axis(home(other)) < axis(home(slot))).count() == before;
-            places[id.index()] = home(peers().find(is_nth).unwrap_or(id));
-        }
-        places
-    }
-
-    /// Whether a straight line runs between the servers of any two sides.
-    fn is_apart(&self, places: &[Point], servers: &[NodeId]) -> bool {
-        let is_between = |one: &Side, other: &Side, toward: Point| {
-            let along = |id: &NodeId| {
-                servers.contains(id).then(|| places[id.index()].x * toward.x + places[id.index()].y * toward.y)
+    /// A wall that no way within a side crosses, if there is one for these places.
+    pub(super) fn find_wall(&self, staging: &Staging, layout: &Layout) -> Option<Wall> {
+        let mut scene = staging.scene.clone();
+        layout.ways.take();
+        layout.place(&mut scene);
+        let mut sites = self.sites(&scene);
+        let (ways, of_nodes) = (self.inner_ways(staging, layout), sites.len());
+        for _ in 0..=BENDS_MAX {
+            let strays = |(way, side): &(Way, usize)| {
+                let places = (0..=LOOKS).map(|k| way.at(f64::from(k) / f64::from(LOOKS)));
+                let astray = Vec::from_iter(places.filter(|place| group_at(&sites, *place) != *side));
+                Some((*astray.get(astray.len() / 2)?, *side))
             };
-            one.nodes.iter().filter_map(along).fold(f64::MIN, f64::max) + APART
-                < other.nodes.iter().filter_map(along).fold(f64::MAX, f64::min)
-        };
-        let directions = || (0..24).map(|k| on_circle(Point::default(), 1.0, f64::from(k) / 24.0));
-        let mut sides = self.sides.iter().enumerate();
-        sides.all(|(k, one)| {
-            self.sides[..k].iter().all(|other| directions().any(|toward| is_between(one, other, toward)))
-        })
+            let Some((place, side)) = ways.iter().find_map(strays) else { return Some(sites.split_off(of_nodes)) };
+            // The wall will pass halfway between this place and the other side's nearest.
+            let mut others = scene.nodes.iter().filter(|node| self.side_of(node.id).is_some_and(|own| own != side));
+            if others.any(|node| holds(layout.seat(node.id).area, place.toward(node.at, 0.5)))
+                || sites.iter().any(|site| site.1 != side && site.0.distance(place) < 2.0 * CLEARANCE)
+            {
+                break;
+            }
+            sites.push((place, side));
+        }
+        None
+    }
+
+    /// The ways within each side. Nodes without a link may yet exchange a message, and so count with a straight line.
+    fn inner_ways(&self, staging: &Staging, layout: &Layout) -> Vec<(Way, usize)> {
+        let mut ways = Vec::new();
+        for (side, Side { nodes, .. }) in self.sides.iter().enumerate() {
+            for &a in nodes {
+                for &b in
+                    nodes.iter().filter(|b| a < **b && (staging.servers.contains(&a) || staging.servers.contains(b)))
+                {
+                    if staging.scene.links.iter().any(|link| (link.a, link.b) == (a, b)) {
+                        ways.extend([(layout.lane(a, b), side), (layout.lane(b, a), side)]);
+                    } else {
+                        ways.push((Way::line(layout.seat(a).area.at, layout.seat(b).area.at), side));
+                    }
+                }
+            }
+        }
+        ways
     }
 }
 

@@ -31,6 +31,23 @@ pub struct Drawn {
     pub countdowns: Vec<TimerArc>,
 }
 
+impl Drawn {
+    /// A timer as a circle that runs out.
+    pub fn ring(&mut self, middle: Point, radius: f64, timer: TimerArc, showing: Showing<'_>) {
+        let (top, size) = (at(middle.x, middle.y - radius), px(radius));
+        let end = pair(at(top.x - 0.1, top.y));
+        self.arc("arc", &format!("M{}A{size} {size} 0 1 1 {end}", pair(top)), timer, showing);
+    }
+
+    /// A line that runs out. While the run plays, its length is the painter's to set.
+    fn arc(&mut self, class: &str, data: &str, timer: TimerArc, showing: Showing<'_>) {
+        let left = decimal(if showing.resting { timer.left(showing.now) } else { 1.0 }, 4);
+        self.svg.text +=
+            &format!("<path class=\"{class}\" d=\"{data}\" pathLength=\"1\" stroke-dasharray=\"{left} 2\"/>");
+        self.arcs.push(timer);
+    }
+}
+
 pub fn class(node: &SceneNode, seat: Seat) -> String {
     let mut class = tinted("node", node.glance.tint);
     for (is, more) in [
@@ -259,19 +276,8 @@ impl Pen<'_> {
         };
         svg.pictogram(class, strokes, middle, radius * 1.25);
         if let Some(arc) = self.node.arc.filter(|_| !has_bar && self.node.vital != Vital::Down) {
-            let (top, size) = (at(middle.x, middle.y - radius), px(radius));
-            let end = pair(at(top.x - 0.1, top.y));
-            self.arc("arc", &format!("M{}A{size} {size} 0 1 1 {end}", pair(top)), arc);
+            self.drawn.ring(middle, radius, arc, self.showing);
         }
-    }
-
-    /// A line that runs out. While the run plays, its length is the painter's to set.
-    fn arc(&mut self, class: &str, data: &str, timer: TimerArc) {
-        let left = if self.showing.resting { timer.left(self.showing.now) } else { 1.0 };
-        let left = decimal(left, 4);
-        self.drawn.svg.text +=
-            &format!("<path class=\"{class}\" d=\"{data}\" pathLength=\"1\" stroke-dasharray=\"{left} 2\"/>");
-        self.drawn.arcs.push(timer);
     }
 
     fn fact(&mut self, fact: &Fact, row: u8) {
@@ -355,7 +361,7 @@ impl Pen<'_> {
                 let left = if resting { time_left(timer, now) } else { String::new() };
                 svg.words("timer__left", at(end, begin.y), font, &left);
                 self.drawn.countdowns.push(*timer);
-                self.arc("arc timer__bar", &bar, *timer);
+                self.drawn.arc("arc timer__bar", &bar, *timer, self.showing);
                 room
             }
         }

@@ -4,7 +4,7 @@ use super::capsule::Face;
 use super::labelling::Candidate;
 use super::room::Target;
 use super::staging::{Staging, Trail};
-use super::svg::Svg;
+use super::svg::{Svg, grown, holds};
 use super::traffic::{Courier, Traffic};
 use crate::scene::{Area, Capsule, SceneMessage};
 use engine::sim::MessageId;
@@ -80,7 +80,12 @@ impl Traffic<'_> {
                             && (it.leg.until_at, it.id) > (message.leg.until_at, message.id)
                     };
                     let least = SET_OUT + AHEAD * f64::from(u8::from(messages.iter().any(follows)));
-                    self.rest(message, (bare, leads, least), trail, courier);
+                    if staging.has_list && trail.is_none() {
+                        self.rest_on_arrow(message, bare, courier);
+                    } else {
+                        self.rest(message, (bare, leads, least), courier);
+                    }
+                    self.take_room(trail, courier);
                 }
             }
         }
@@ -98,13 +103,7 @@ impl Traffic<'_> {
     }
 
     /// Finds a place where a message covers nothing. Unless it leads, it goes `bare` where its words have no room.
-    fn rest(
-        &mut self,
-        message: &SceneMessage,
-        (bare, leads, least): (Face, bool, f64),
-        trail: Option<&Trail>,
-        courier: &mut Courier,
-    ) {
+    fn rest(&mut self, message: &SceneMessage, (bare, leads, least): (Face, bool, f64), courier: &mut Courier) {
         let most = f64::from(message.leg.until_ppm) / 1e6;
         let least = if self.card.is_reached { least.min(most) } else { 0.0 };
         let wanted = (Courier::progress(message, self.showing.now).max(least), most);
@@ -122,7 +121,25 @@ impl Traffic<'_> {
                 .along(way, wanted, look.size_at_rest())
                 .or_else(|| message.lost.is_none().then(|| beside(look.size_at_rest()))?);
         }
-        if let Some((_, at)) = courier.rest {
+    }
+
+    /// Finds a place at which a message touches its arrow. It goes `bare` if its words have no room there.
+    fn rest_on_arrow(&self, message: &SceneMessage, bare: Face, courier: &mut Courier) {
+        let wanted = (Courier::progress(message, self.showing.now), f64::from(message.leg.until_ppm) / 1e6);
+        let way = courier.lane.piece(courier.span.0, courier.span.1);
+        let place = |size| {
+            let found = self.room.along(way, wanted, size);
+            found.filter(|&(part, at)| holds(grown(Area { at, size }, 1.0), way.at(part)))
+        };
+        courier.rest = place(courier.look.size_at_rest());
+        if courier.rest.is_none() {
+            courier.look.face = bare;
+            courier.rest = place(courier.look.size_at_rest());
+        }
+    }
+
+    fn take_room(&mut self, trail: Option<&Trail>, Courier { look, rest, .. }: &Courier) {
+        if let Some((_, at)) = *rest {
             let (area, mut svg) = (Area { at, size: look.size_at_rest() }, Svg::default());
             look.draw(&mut svg, at);
             self.room.read(&mut svg);

@@ -13,6 +13,8 @@ const LOOKS: u8 = 40;
 const SEEN_MIN: f64 = 80.0;
 /// Up to this many nodes, the two directions are far enough apart for a capsule on each.
 const FEW: usize = 4;
+/// How far such a lane is from its wire if a node stands in its way.
+const NEAR_LANE: f64 = 22.0;
 
 impl Layout {
     /// From the edge of one node to that of the other.
@@ -33,8 +35,15 @@ impl Layout {
             false => (one.size.y.min(other.size.y), 36.0),
         };
         let most = if self.seats.len() <= FEW { most } else { 11.0 };
-        let way = self.between(from, to).beside(f64::min(breadth * 0.24, most));
-        self.trimmed(way, from, to, 3.0)
+        let (wire, mut offset) = (self.between(from, to), f64::min(breadth * 0.24, most));
+        // The wire passes between other nodes, but a lane far from it may not.
+        if self.has_list
+            && offset > NEAR_LANE
+            && self.seats.iter().any(|seat| holds(seat.area, wire.beside(offset).at(0.5)))
+        {
+            offset = NEAR_LANE;
+        }
+        self.trimmed(wire.beside(offset), from, to, 3.0)
     }
 
     /// From middle to middle; the same in both directions.
@@ -60,6 +69,7 @@ impl Layout {
         let stage =
             Area { at: at(self.size.x / 2.0, self.size.y / 2.0), size: at(self.size.x - 16.0, self.size.y - 16.0) };
         let mut best = (f64::MAX, line);
+        let seen_min = if self.has_discs { SEEN_MIN / 2.0 } else { SEEN_MIN };
         for bend in BENDS {
             let via = line.beside(2.0 * bend * length).via;
             let way = Way { via, ..line };
@@ -75,7 +85,7 @@ impl Layout {
                     false => seen += step,
                 }
             }
-            let cost = 4.0 * hidden + f64::max(SEEN_MIN - seen, 0.0) + 0.5 * bend.abs() * length;
+            let cost = 4.0 * hidden + f64::max(seen_min - seen, 0.0) + 0.5 * bend.abs() * length;
             if cost < best.0 {
                 best = (cost, way);
             }
@@ -90,7 +100,9 @@ impl Layout {
             let (mut inside, mut outside) = (0.0, 1.0);
             for _ in 0..9 {
                 let middle = (inside + outside) / 2.0;
-                *(if holds(area, way.at(middle)) { &mut inside } else { &mut outside }) = middle;
+                let place = way.at(middle);
+                let is_inside = holds(area, place) && !(self.has_discs && place.distance(area.at) > area.size.x / 2.0);
+                *(if is_inside { &mut inside } else { &mut outside }) = middle;
             }
             outside
         };

@@ -27,6 +27,8 @@ pub struct Staging {
     pub partition: Option<Partition>,
     /// The lesson's zones. Without any, the places of the scene are stretched.
     pub zones: Vec<Zone>,
+    /// The zones of a narrow stage, if that draws discs above a table of nodes.
+    pub discs: Vec<Zone>,
     /// The lesson's sites.
     pub sites: Vec<Site>,
     /// The lamps above the nodes.
@@ -39,6 +41,8 @@ pub struct Staging {
     pub history: Option<History>,
     /// Whether the table of logs is the main picture: see [`Staging::make_way_for_logs`].
     pub is_beside_logs: bool,
+    /// Whether a list below the stage names the messages, so that a label without room on its arrow can be left out.
+    pub has_list: bool,
     /// Whether the reader has a tool that catches messages.
     pub is_catching: bool,
     /// Whether this is the lesson's opening, which runs by itself.
@@ -65,6 +69,11 @@ impl Staging {
         self.is_beside_logs = true;
     }
 
+    /// Whether a stage of this width draws the nodes as discs.
+    pub fn has_discs(&self, width: f64) -> bool {
+        width < 560.0 && !self.discs.is_empty()
+    }
+
     /// Whether the nodes have only a part of the stage, beside the table of logs or the chart.
     pub fn is_beside_main_picture(&self) -> bool {
         self.is_beside_logs || self.card.as_ref().is_some_and(Card::is_about_chart)
@@ -81,8 +90,9 @@ impl Staging {
             periodic: self.periodic.clone(),
             transient_links: self.transient_links.clone(),
             delayed: self.delayed.clone(),
-            partition: self.partition.clone(),
+            partition: layout.partition.clone(),
             zones: self.zones.clone(),
+            discs: Vec::new(),
             sites: self.sites.clone(),
             servers: self.servers.clone(),
             plates: Vec::new(),

@@ -41,7 +41,8 @@ macro_rules! messages {
 ///
 /// A row has the note's [rank](crate::session::Rank) and its words, which follow the node's name in a sentence. They
 /// may use `world` for names and settings, but not for state: old notes are described with the present world. Then come,
-/// each optional: the `mark` on the timeline, the `moment` in the strip, and the state that it `begins` or `ends`.
+/// each optional: the words for a [`repeated`](crate::session::NoteRow::repeated) note, the `mark` on the timeline,
+/// the `moment` in the strip, and the state that it `begins` or `ends`.
 ///
 /// ```text
 /// pub fn note(note: &Note, world: Option<&World<Raft>>, lang: Lang) -> NoteRow {
@@ -55,7 +56,7 @@ macro_rules! messages {
 #[macro_export]
 macro_rules! notes {
     ($world:ident, $lang:ident, match $note:ident { $(
-        $pattern:pat $(if $guard:expr)? => $rank:ident $words:tt
+        $pattern:pat $(if $guard:expr)? => $rank:ident $words:tt $(, repeated $repeated:tt)?
         $(, mark $mark:ident)? $(, moment $en:literal $zh:literal)? $(, begins $state:tt $tint:block)? $(, ends $ends:ident)?;
     )+ }) => {{
         use $crate::session::{NoteRow, Rank};
@@ -68,6 +69,7 @@ macro_rules! notes {
                 };
                 #[allow(unused_mut)]
                 let mut row = NoteRow::new(Rank::$rank, words);
+                $(row.repeated = $world.map(|_| $crate::row_text!($lang, $repeated).into());)?
                 $(row.mark = Some($crate::session::MarkKind::$mark);)?
                 $(row.moment = Some($lang.pick($en, $zh));)?
                 $(

@@ -11,7 +11,7 @@
 //! | `run` | the implementation of [`Session`]: branches, seeking, queries, links |
 //! | `search` | failure search, fuzzing, exhaustive search, shrinking, the linearizability verdict |
 //! | [`words`], [`export`] | the script syntax; the formats of other tools |
-//! | `narration` | what an act caused, in sentences |
+//! | `narration` | the account of a run, in sentences |
 //! | `play` | what plays a run: the story player, the reading clock, runs side by side, stored runs |
 //! | [`playground`] | suggested acts, and the same acts without a safeguard |
 //!
@@ -66,11 +66,19 @@ pub use lesson::traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReadHistory, ReplyOf, RequestOf, Taught, Teaching, TimerOf, Wording,
 };
 #[doc(hidden)]
+pub use narration::account::{Account, Chapter};
+#[doc(hidden)]
+pub use narration::lines::Line as AccountLine;
+#[doc(hidden)]
 pub use narration::reasons::reasons;
 #[doc(hidden)]
 pub use narration::report::{Consequence, Narration, Report};
 #[doc(hidden)]
+pub use play::in_flight::{FlightRow, in_flight};
+#[doc(hidden)]
 pub use play::log_reader::{LogReader, LogTable};
+#[doc(hidden)]
+pub use play::node_table::{NodeRow, TableView};
 pub use play::playable::Playable;
 pub use play::reading_clock::{ReadingClock, Viewing};
 pub use play::remedies::remedies;

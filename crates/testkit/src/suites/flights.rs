@@ -1,8 +1,10 @@
 //! What one frame of a running stage must show of the messages in flight.
 
-use engine::sim::Micros;
+use engine::i18n::Lang;
+use engine::sim::{Micros, NodeId};
 use kit::board::{Board, Staging};
 use kit::scene::{Area, Point, Shape};
+use kit::session::{Session, in_flight};
 
 /// With more nodes or messages than this, a stage is a crowd, in which messages may share arrows and have no words.
 const NODES_MAX: usize = 19;
@@ -39,5 +41,28 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
                 && (message.glyph.shape != Shape::Pill || capsule(other) == capsule(index))
         };
         assert!(is_crowd || capsule(index).is_none() || worded().any(names_it), "no words tell what “{name}” is");
+    }
+}
+
+/// Each message that is not periodic is in one row of the list, which has its look, its words and its two ends.
+pub(super) fn assert_flights_are_listed(run: &dyn Session, staging: &Staging) {
+    let (rows, scene) = (in_flight(run, Lang::En), &staging.scene);
+    let id_of = |name: &str| scene.nodes.iter().find(|node| node.name == name).expect("a row names nodes").id;
+    let is_among = |names: &str, id: NodeId| {
+        let mut parts = names.split(' ').filter_map(|part| part.split('×').next());
+        parts.any(|part| match part.split_once('–') {
+            Some((first, last)) => (id_of(first)..=id_of(last)).contains(&id),
+            None => part == scene.nodes[id.index()].name,
+        })
+    };
+    for (message, capsule) in scene.messages.iter().zip(&staging.capsules) {
+        let own = Vec::from_iter(rows.iter().filter(|row| row.messages.contains(&message.id)));
+        let is_due = message.lost.is_none() && !staging.periodic.contains(&message.id);
+        assert_eq!(own.len(), usize::from(is_due), "the rows of “{}”", message.words);
+        let Some(row) = own.first() else { continue };
+        let mut routes = row.routes.split("; ").filter_map(|route| route.split_once(" → "));
+        let has_ends = routes.any(|(from, to)| is_among(from, message.from) && is_among(to, message.to));
+        let has_words = scene.messages.len() > MESSAGES_MAX || capsule.iter().all(|it| row.label.starts_with(&it.verb));
+        assert!(has_ends && has_words && row.glyph == message.glyph, "“{}” is listed as {row:?}", message.words);
     }
 }

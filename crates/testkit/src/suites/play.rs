@@ -2,20 +2,25 @@
 //!
 //! With `NETSPLIT_TOLD=FOLDER` what the page says of each pair is also written there, to be read.
 
-use super::evidence::Runs;
-use super::flights::assert_flights_can_be_read;
+use super::evidence::Evidence;
+use super::flights::{assert_flights_are_listed, assert_flights_can_be_read};
 use super::story::tracks;
 use crate::Tested;
 use crate::seeds::seeds;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Random};
-use kit::board::{Board, Layout, Marks, Showing};
+use kit::board::{Board, Layout, Marks, Showing, Staging};
 use kit::entry::living_run_with;
 use kit::scene::{Area, Point, SceneMessage, Vital};
-use kit::session::{Narration, Playable, ReadingClock, Report, Session, Viewing, remedies};
+use kit::session::{
+    Account, AccountLine, Chapter, Narration, Playable, Rank, ReadingClock, Session, TableView, Viewing, remedies,
+};
+use std::rc::Rc;
 
 /// The stage beside the tools, on a screen of 1366 by 768 and on one of 390 by 844.
-const STAGES: [Point; 2] = [Point { x: 922.0, y: 492.0 }, Point { x: 390.0, y: 392.0 }];
+const STAGES: [Point; 2] = [Point { x: 922.0, y: 450.0 }, Point { x: 390.0, y: 392.0 }];
+/// The height of that phone's stage above a table of nodes.
+const DISCS_HEIGHT: f64 = 219.0;
 const FRAME_S: f64 = 0.05;
 /// Each seed begins with an act of another kind.
 const KINDS: u64 = 13;
@@ -25,6 +30,7 @@ struct Watched {
     run: Box<dyn Session>,
     /// The acts before this step are the page's.
     first_step: u32,
+    account: Account,
     clock: ReadingClock,
     layout: Layout,
     size: Point,
@@ -51,13 +57,23 @@ fn count(pair: &mut (u32, u32), is_flawed: bool) {
 }
 
 impl Watched {
+    /// What the stage shows now, and its size.
+    fn staging(&self) -> (Staging, Point) {
+        let mut staging =
+            self.run.staging(self.clock.linger(self.run.status().now).unwrap_or_default(), None, Lang::En);
+        staging.has_list = true;
+        let has_table = self.size == STAGES[1] && TableView::read(&*self.run, &mut staging, Lang::En).is_some();
+        (staging, if has_table { Point { y: DISCS_HEIGHT, ..self.size } } else { self.size })
+    }
+
     fn draw(&mut self) {
         let now = self.run.status().now;
-        let staging = self.run.staging(self.clock.linger(now).unwrap_or_default(), None, Lang::En);
-        self.layout.update(&staging, self.size);
+        let (staging, size) = self.staging();
+        self.layout.update(&staging, size);
         let showing = Showing { now, resting: false, lang: Lang::En, name_of: &|_| None };
         self.board = Board::new(staging.clone(), &self.layout, showing);
         assert_flights_can_be_read(&staging, &self.board, now);
+        assert_flights_are_listed(&*self.run, &staging);
     }
 
     /// The messages on the stage now were not seen from their start, or have been struck, or moved with a plate.
@@ -118,18 +134,14 @@ impl Watched {
         }
     }
 
-    /// If the run is paused now, no message lies on the words of a plate, a button, a pin or another message.
-    fn assert_legible_at_rest(&self, report: &Report, name: &str) {
+    /// If the run is paused now, no message lies on the words of a plate, a button or another message.
+    fn assert_legible_at_rest(&self, name: &str) {
         let (now, lang) = (self.run.status().now, Lang::En);
-        let staging = self.run.staging(self.clock.linger(now).unwrap_or_default(), None, lang);
-        let marks = Marks {
-            pins: report.consequences.iter().map(|told| told.node).collect(),
-            remedies: remedies(&*self.run, &staging, lang),
-            armed: None,
-        };
+        let (staging, size) = self.staging();
+        let marks = Marks { pins: Vec::new(), remedies: remedies(&*self.run, &staging, lang), armed: None };
         let showing = Showing { now, resting: true, lang, name_of: &|_| None };
         let mut layout = Layout::default();
-        layout.update(&staging, self.size);
+        layout.update(&staging, size);
         let (board, _) = Board::marked(&staging, &marks, &layout, showing);
         assert_eq!(board.covered_words(now), [""; 0], "{name}");
     }
@@ -181,22 +193,30 @@ impl Watched {
         })
     }
 
-    /// Does an act of this kind, or of the next that is possible. Returns what the page says 5 s later, and the run without the act.
-    fn act(&mut self, kind: u64, random: &mut Random) -> ([Report; 2], Box<dyn Session>) {
+    /// Does an act of this kind, or of the next that is possible. Returns the account 5 s later.
+    fn act(&mut self, kind: u64, random: &mut Random) -> Vec<Rc<Chapter>> {
         let is_possible = |inputs: &Vec<Input>| self.run.check(&inputs[0]).is_ok();
         let inputs = (kind..kind + 2 * KINDS).find_map(|kind| self.choose(kind, random).filter(is_possible));
-        let before = (self.run.status(), self.run.digest());
+        let before =
+            (self.run.status(), self.run.digest(), chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
         for input in inputs.expect("some act is possible") {
             self.run.inject(input).expect("it was checked");
         }
         self.draw();
         self.forget_ways();
         let mut narration = Narration::of(&*self.run, self.first_step, None).expect("the act is found");
-        for _ in 0..5 {
-            assert!(narration.work(self.run.status().now, &|| false));
-            self.play(1.0);
-        }
         assert!(narration.work(self.run.status().now, &|| false));
+        let mut told = before.2.clone();
+        for _ in 0..5 {
+            self.play(1.0);
+            let earlier =
+                core::mem::replace(&mut told, chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
+            let (old, new) = (lines(&earlier), lines(&told));
+            let stays = |(old, new): (&AccountLine, &AccountLine)| new.records.starts_with(&old.records);
+            assert!(old.len() <= new.len() && old.iter().zip(&new).all(stays), "the account only grows");
+        }
+        let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, 0, lang));
+        assert_eq!((en.conclusion.is_some(), en.gauges.len()), (zh.conclusion.is_some(), zh.gauges.len()));
         let mut undone = self.run.fork().expect("a run of the kit");
         undone.take_back(before.0.step, before.0.now);
         assert_eq!(
@@ -204,41 +224,46 @@ impl Watched {
             (before.0.now, false, before.1),
             "Undo"
         );
-        let reports = Lang::ALL.map(|lang| narration.report(&*self.run, 0, 0, lang));
-        let until = reports[0].consequences.iter().map(|told| told.at).max();
-        // A wiped disk takes two acts, of which only the last is told.
-        let mut undone = self.run.fork().expect("a run of the kit");
-        undone.take_back(reports[0].step, reports[0].at);
-        undone.set_questions(false);
-        undone.set_violation_stops(false);
-        // A fault that is told after a request is compared with a run that has the request.
-        if let Some(request) = reports[0].later.as_ref().and(self.run.script().0.pop()) {
-            undone.advance(request.at, u32::MAX);
-            let _ = undone.inject(request.input);
+        assert_eq!(
+            chapters(&mut self.account, &*undone, self.first_step, Lang::En),
+            before.2,
+            "the account after Undo"
+        );
+        told
+    }
+
+    /// The account leaves nothing out, each line rests on rows of the trace, and Chinese has the same lines.
+    fn assert_told(&self, en: &[Rc<Chapter>], name: &str) -> String {
+        let zh = chapters(&mut Account::default(), &*self.run, self.first_step, Lang::Zh);
+        assert!(
+            en.iter().all(|it| it.title.starts_with("You ")) && zh.iter().all(|it| it.title.starts_with('你')),
+            "{name}"
+        );
+        let (evidence, told) = (Evidence::since(&*self.run, en[0].step), lines(en));
+        assert!(told.iter().map(|it| &it.records).eq(lines(&zh).iter().map(|it| &it.records)), "{name}");
+        let untold = evidence.untold(&told);
+        assert!(untold.is_empty(), "{name}: {untold:?}");
+        for line in &told {
+            assert!(evidence.supports(line), "{name}: {line:?}");
+            let mut planted = line.clone();
+            planted.sentence = "Nobody becomes leader of term 99.".into();
+            assert!(!evidence.supports(&planted), "{name}: a false sentence passes");
         }
-        while until.is_some_and(|until| undone.status().next_at.is_some_and(|next| next <= until)) && undone.step() {}
-        (reports, undone)
+        let has_note = told.iter().any(|line| self.run.rank(line.records[0]) > Some(Rank::Detail));
+        assert!(!has_note || !evidence.untold(&[]).is_empty(), "{name}: an empty account passes");
+        let in_words =
+            |it: &Rc<Chapter>| it.lines.iter().fold(it.title.clone(), |all, line| all + "\n  " + &line.sentence) + "\n";
+        en.iter().chain(&zh).map(in_words).collect()
     }
 }
 
-/// The act has a title, and each sentence rests on a row of the trace.
-fn assert_told(runs: &Runs, [en, zh]: &[Report; 2], name: &str) {
-    assert!(en.title.starts_with("You ") && zh.title.starts_with('你'), "{name}: {en:?}");
-    assert!(!en.consequences.is_empty() || en.ending.is_some(), "{name}: nothing follows “{}”", en.title);
-    assert!(en.consequences.len() <= 3 && en.consequences.len() == zh.consequences.len(), "{name}: {en:?}");
-    let unfounded = runs.unfounded(en);
-    assert!(unfounded.is_empty(), "{name}: {}: {unfounded:?}", en.title);
-    for (place, _) in en.consequences.iter().enumerate().filter(|(_, told)| told.record.is_some()) {
-        let mut planted = en.clone();
-        planted.consequences[place].sentence = "Nobody becomes leader of term 99.".into();
-        assert_eq!(runs.unfounded(&planted).len(), 1, "{name}: a false sentence passes");
-    }
+fn chapters(account: &mut Account, run: &dyn Session, first_step: u32, lang: Lang) -> Vec<Rc<Chapter>> {
+    account.read(run, first_step, 0, lang);
+    account.chapters(run)
 }
 
-fn in_words(report: &Report) -> String {
-    let told = report.consequences.iter().map(|told| format!("  +{} {}\n", told.at - report.at, told.sentence));
-    let unchanged = report.ending.iter().chain(&report.conclusion).map(|words| format!("  {words}\n"));
-    format!("{}\n{}", report.title, told.chain(unchanged).collect::<String>())
+fn lines(chapters: &[Rc<Chapter>]) -> Vec<AccountLine> {
+    chapters.iter().flat_map(|chapter| &chapter.lines).map(|line| (**line).clone()).collect()
 }
 
 pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
@@ -255,6 +280,7 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         let counted = if is_crowd { Figures::default() } else { core::mem::take(&mut figures) };
         let mut watched = Watched {
             first_step: run.status().step,
+            account: Account::default(),
             run,
             clock,
             layout,
@@ -270,13 +296,12 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         watched.play(0.5 + random.below(4) as f64);
         // The last kind crashes a node, and then restarts it.
         let second = if seed % KINDS == KINDS - 1 { seed } else { random.below(KINDS) };
-        for kind in [seed, second] {
-            let (reports, without) = watched.act(kind, &mut random);
-            let (with, without) = (&*watched.run, &*without);
-            assert_told(&Runs { with, without }, &reports, &name);
-            watched.assert_legible_at_rest(&reports[0], &name);
-            told += &reports.iter().map(in_words).collect::<String>();
-        }
+        let [_, account] = [seed, second].map(|kind| {
+            let account = watched.act(kind, &mut random);
+            watched.assert_legible_at_rest(&name);
+            account
+        });
+        told += &watched.assert_told(&account, &name);
         told += "\n";
         if !is_crowd {
             figures = watched.figures;

@@ -21,7 +21,7 @@ pub fn embedded_lesson(view: &View) -> Html {
     let stage = html! {
         <>
             { warnings::changed_protocol(view) }
-            <div class="lesson__stage">{ stage::tool_bar(view) }{ stage::stage(view) }{ strip::large_figure(view).unwrap_or_default() }</div>
+            <div class="lesson__stage">{ stage::tool_bar(view) }{ stage::stage(view) }{ strip::large_figure(view).unwrap_or_default() }{ stage::foot(view) }</div>
             { warnings::notices(view) }
         </>
     };

@@ -4,7 +4,7 @@ use super::{View, dock, playground_panel};
 use crate::checks::Verdict;
 use crate::i18n::fill;
 use crate::strings::PlayStrings;
-use crate::ui::column::account::Account as ConsequenceList;
+use crate::ui::column::account::Account;
 use crate::ui::column::predict::prediction_card;
 use crate::ui::model::act::Act;
 use crate::ui::model::modes::{STORY_TAB, TASKS_TAB};
@@ -56,13 +56,15 @@ pub fn caption(view: &View) -> Html {
     }
 }
 
-/// The last act and its numbered consequences. While there are none, a button offers the lesson's main request.
+/// The account of the run. While the last act has made no difference, a button offers the lesson's main request.
 pub fn consequences(view: &View) -> Option<Html> {
     let report = view.explanation.report()?.clone();
-    // `ending` is the text shown when there are no consequences. In a task, requests are sent from the tray instead.
+    // In a task, requests are sent from the tray instead.
     let offers_request = report.ending.is_some() && view.player.modes().tab() != TASKS_TAB;
     let request = if offers_request { dock::request_button(view, "btn btn--link", None) } else { None };
-    Some(html! { <ConsequenceList {report} {request} on={&view.on.act} on_play={&view.on.play} /> })
+    let chapters = view.explanation.chapters().clone();
+    let marked_step = view.snapshot.status.step.checked_sub(1).filter(|_| !view.explanation.marked_nodes().is_empty());
+    Some(html! { <Account {report} {chapters} {marked_step} {request} on={&view.on.act} on_play={&view.on.play} /> })
 }
 
 /// A status line with the latest request's result. It shows the lesson's guarantee instead if there was no request,

@@ -19,8 +19,7 @@ pub fn panel(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html
     let layout = if is_caption { "playground--caption" } else { "playground--column" };
     let class = classes!("playground", layout, view.player.is_guided().then_some("playground--guided"));
     let lessons_question = question(view.player.run().borrow().about(), view.lang);
-    let explains_last_act =
-        view.explanation.report().is_some_and(|it| !it.title.is_empty() || !it.consequences.is_empty());
+    let explains_last_act = view.explanation.report().is_some_and(|it| !it.is_suggested || !it.consequences.is_empty());
     html! {
         <div {class} data-role="playground" data-begun={playground.has_acts.to_string()}>
             <div class="playground__body">
@@ -28,7 +27,7 @@ pub fn panel(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html
                 <h2 class="playground__question">{ playground.question.as_deref().unwrap_or(lessons_question) }</h2>
                 if is_presented { { clicker_button(view, playground) } } else { { suggestions(view, playground) } }
                 <div class="playground__result">
-                    if playground.has_acts || playground.side == WITHOUT_SAFEGUARD { { outcomes(view, playground, is_caption) } }
+                    if playground.has_acts || playground.side == WITHOUT_SAFEGUARD { { outcomes(view, playground) } }
                 </div>
                 <div class="playground__told">
                     if explains_last_act {
@@ -84,13 +83,14 @@ fn suggestions(view: &View, playground: &PlaygroundView) -> Html {
 /// A hint to press the suggestion that sends a request, since a fault has little visible effect without one.
 fn request_hint(view: &View, playground: &PlaygroundView) -> Option<Html> {
     let report = view.explanation.report()?;
-    let index = playground.starter.filter(|_| report.request.is_none() && report.consequences.len() < 2)?;
+    let is_quiet = view.explanation.chapters().last().is_none_or(|chapter| chapter.lines.is_empty());
+    let index = playground.starter.filter(|_| report.request.is_none() && is_quiet)?;
     let hint = fill(PlayStrings::of(view.lang).press_to_start, &[&playground.suggestions[index].label]);
     Some(html! { <p class="playground__idle" data-role="idle">{ hint }</p> })
 }
 
 /// The outcome on the side that is shown, and a button with the outcome of the same acts on the other side.
-fn outcomes(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html {
+fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
     let strings = PlayStrings::of(view.lang);
     let shown = playground.side;
     let other = 1 - shown;
@@ -106,26 +106,23 @@ fn outcomes(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html 
     // An iframe lacks the page's *Skip* button, so show one here when no suggestion will advance the run.
     let is_unguided = playground.has_own_acts || playground.next.is_none() && !view.player.clock().is_running();
     let needs_skip = view.player.page() == PageKind::Embedded && is_unguided && !playground.is_settled;
-    let latest_request = view.explanation.report().and_then(|report| report.request.as_deref()).filter(|_| !is_caption);
     let (side, impossible_acts) = &playground.missing;
     let impossible =
         fill(strings.no_counterpart, &[&playground.sides[*side], &impossible_acts.join(view.lang.pick("; ", "；"))]);
     html! {
         <>
-            <div class="outcome outcome--shown" data-role="shown-side" data-good={is_good(shown)}>
+            <div class="outcome outcome--shown" data-role="shown-side" data-place={shown.to_string()} data-good={is_good(shown)}>
                 <span>{ side_label(playground, shown, strings) }</span>
                 { text(shown) }
-                if let Some(request) = latest_request { <span class="outcome__now">{ request }</span> }
                 if let Some(outcome_at) = playground.horizon.filter(|_| needs_skip) {
                     <button type="button" class="btn btn--link outcome__act" data-role="to-outcomes"
                         onclick={view.send_play(PlayAct::SkipTo(outcome_at))}>{ strings.skip }</button>
                 }
             </div>
-            <button type="button" class="outcome outcome--other" data-role="side" data-good={is_good(other)}
+            <button type="button" class="outcome outcome--other" data-role="side" data-place={other.to_string()} data-good={is_good(other)}
                 onclick={view.send_play(PlayAct::Side(other))}>
-                <span>{ fill(strings.same_acts, &[&side_label(playground, other, strings)]) }</span>
+                <span>{ side_label(playground, other, strings) }<span class="outcome__watch">{ " · " }<u>{ strings.watch }</u></span></span>
                 { text(other) }
-                <span class="outcome__act">{ strings.watch }</span>
             </button>
             <div class="playground__notes">
                 if play_panel::is_guarantee_in_doubt(view) { { play_panel::guarantee(view) } }

@@ -6,14 +6,19 @@ use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::player::PageKind;
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::stage_tool::StageTool;
+use crate::ui::stage::in_flight::InFlight;
+use crate::ui::stage::node_table::node_table;
 use crate::ui::stage::{Stage, ToolBar, picked};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// These styles load with the tool bar, which keeps them out of the first download.
 const PLAY_STYLE: &str = include_str!("../../../../static/play.css");
+const FOOT_STYLE: &str = include_str!("../../../../static/foot.css");
+const ACCOUNT_STYLE: &str = include_str!("../../../../static/account.css");
 const PLAYGROUND_STYLE: &str = include_str!("../../../../static/playground.css");
 
 /// The ARIA landmark around the stage. Style sheets and tests read the run's state from its attributes.
@@ -30,7 +35,11 @@ pub fn landmark(view: &View, class: &'static str, content: Html) -> Html {
 }
 
 pub fn with_tools(view: &View, stage: Html) -> Html {
-    landmark(view, "lesson__stage", html! { <>{ view.late(|views| views.tool_bar) }{ stage }</> })
+    landmark(
+        view,
+        "lesson__stage",
+        html! { <>{ view.late(|views| views.tool_bar) }{ stage }{ view.late(|views| views.stage_foot) }</> },
+    )
 }
 
 pub fn tool_bar(view: &View) -> Html {
@@ -39,8 +48,28 @@ pub fn tool_bar(view: &View) -> Html {
         <>
             <Sheet css={PLAY_STYLE} />
             <Sheet css={PLAYGROUND_STYLE} />
+            <Sheet css={FOOT_STYLE} />
+            <Sheet css={ACCOUNT_STYLE} />
             if view.player.is_free() { <ToolBar tool={sandbox.tool()} has_hint={sandbox.shows_tool_hint()} on={&view.on.play} /> }
         </>
+    }
+}
+
+/// The list of the messages in flight, and the table of nodes.
+pub fn foot(view: &View) -> Html {
+    let View { player, snapshot, staging, lang, on, .. } = view;
+    let is_far = player.panels().is_presenting();
+    let needs_room_below =
+        is_far || player.is_guided() || player.overlays().is_tray_open() || player.page() != PageKind::Lesson;
+    let unfolds = !player.clock().is_running() && !needs_room_below;
+    let has_periodic = staging.scene.messages.iter().any(|message| message.lost.is_none());
+    html! {
+        if staging.has_list {
+            <div class="stage-foot">
+                <InFlight rows={snapshot.in_flight.clone()} {has_periodic} {unfolds} {is_far} lang={*lang} on={&on.command} />
+                if let Some(table) = &snapshot.node_table { { node_table(table, staging, *lang, &on.press) } }
+            </div>
+        }
     }
 }
 
@@ -80,14 +109,15 @@ fn drawing(view: &View) -> Html {
     };
     let partition_sides =
         player.overlays().partition().map_or_else(Vec::new, |draft| draft.sides(&snapshot.nodes).into());
-    let nodes_of_causes = Vec::from_iter(player.panels().causes().iter().filter_map(|event| event.node));
+    let mut marked_nodes = Vec::from_iter(player.panels().causes().iter().filter_map(|event| event.node));
+    marked_nodes.extend_from_slice(view.explanation.marked_nodes());
     let nodes_of_violation = snapshot.violation.as_ref().map(|violation| violation.nodes.clone()).unwrap_or_default();
     let named = late_views().and_then(|views| (views.things_of_hovered_term)(view)).unwrap_or_default();
     let marks = (player.is_free() || view.explanation.report().is_some()).then(|| view.stage_marks.clone());
     let shows_hint = view.needs_stage_hint && player.modes().is_autoplay() && !is_presenting;
     html! {
         <Stage staging={view.staging.clone()} prose={player.prose()} lang={view.lang} painter={view.painter.clone()}
-            resting={frozen_at} open={selected} meant={Rc::new(partition_sides)} lit={Rc::new(nodes_of_causes)}
+            resting={frozen_at} open={selected} meant={Rc::new(partition_sides)} lit={Rc::new(marked_nodes)}
             guilty={nodes_of_violation} {named} {marks} coach={shows_hint} far={is_presenting} tool={Some(player.tool())}
             space_opens={!view.has_shortcuts} on_pick={&on.press} on_side={&on.choose_side} on_repair={&on.inject} />
     }

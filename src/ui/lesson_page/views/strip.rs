@@ -31,6 +31,9 @@ const CARD_STEPS_MAX: u32 = 60;
 const CARD_SPAN_MIN: Micros = Micros::from_ms(4);
 /// Outside a story, the timeline shows about this many seconds of recent playback, at the lesson's default speed.
 const RECENT_S: u64 = 16;
+/// After an act, it shows the acts of so many seconds before that one, and in any case the last second.
+const EARLIER_ACTS_S: u64 = 64;
+const LEAD_S: u64 = 1;
 /// The start of the recent window advances in jumps of this many seconds of playback.
 const SHIFT_S: u64 = 4;
 
@@ -64,7 +67,11 @@ fn timeline_window(view: &View) -> Option<(Micros, Micros)> {
     let recent = Micros((status.now.0 - status.now.0 % (SHIFT_S * us_per_s)).saturating_sub(RECENT_S * us_per_s));
     // Skip the time before the timeline's first mark, unless the lesson has a chart, which may have data there.
     let first_mark = view.snapshot.marks.first().filter(|mark| mark.at <= status.now && view.queries.chart.is_none());
-    let last_act = view.explanation.report().map(|report| report.at);
+    let last_act = view.explanation.report().map(|report| {
+        let acts =
+            report.flags.iter().map(|flag| flag.at).filter(|at| *at + Micros(EARLIER_ACTS_S * us_per_s) >= report.at);
+        acts.fold(report.at - Micros(LEAD_S * us_per_s), Micros::min)
+    });
     let start = last_act.unwrap_or(first_mark.map_or(recent, |mark| mark.at.max(recent)));
     (view.player.clock().is_running() || !status.in_past).then_some((start, Micros(us_per_s)))
 }

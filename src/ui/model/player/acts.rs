@@ -5,7 +5,7 @@ use super::outbox::{Effect, Focus, NoticeKind};
 use super::overlays::{Overlay, TrayChoice};
 use super::{PageKind, RunPlayer, story, switching};
 use crate::session::{Advance, Session};
-use crate::sim::Input;
+use crate::sim::{Input, MessageId};
 use crate::strings::values::input_error;
 use crate::ui::model::act::Thing;
 use crate::ui::model::free_play_act::Awaited;
@@ -50,6 +50,18 @@ pub fn choose_in_tray(player: &mut RunPlayer, choice: TrayChoice) {
     } else if matches!(previous, Some(TrayChoice::Messages(..))) {
         close_overlay(player);
     }
+}
+
+/// Uses the selected tool on all messages of a row. Without a tool for messages, it selects them in the tray.
+pub fn press_row(player: &mut RunPlayer, messages: Vec<MessageId>, name: String) {
+    if let Some(fault) = player.tool().fault() {
+        return act(player, &Vec::from_iter(messages.into_iter().map(|id| Input::Message(id, fault))));
+    }
+    if !player.overlays.is_tray_open() {
+        toggle_tray(player);
+    }
+    player.overlays.close();
+    choose_in_tray(player, TrayChoice::Messages(messages, name));
 }
 
 /// Edits the draft of a network partition. If the partition chooser is closed, it first opens with an empty draft.

@@ -4,7 +4,7 @@ use super::clock::{Resume, Target};
 use super::outbox::{Effect, Focus, NoticeKind};
 use super::overlays::{Overlay, TrayChoice};
 use super::{PageKind, RunPlayer, acts, playground, seeking, skip, story, switching};
-use crate::sim::{Input, NodeId};
+use crate::sim::{Input, MessageId, NodeId};
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::model::modes::Event;
@@ -20,6 +20,8 @@ pub enum Command {
     Ask(Ask),
     Open(Overlay),
     ChooseInTray(TrayChoice),
+    /// A press on a row of the list of messages in flight: its messages, and its words.
+    PressRow(Vec<MessageId>, String),
     /// Puts these nodes on one side of the partition that is being chosen.
     ChooseSide(Vec<NodeId>),
     /// Sends the lesson's main request, and plays.
@@ -47,7 +49,7 @@ impl Command {
         match self {
             Self::Act(Act::Notice(_) | Act::Warn(_) | Act::CloseMenus | Act::MoreWords) => false,
             Self::Act(_) | Self::Play(_) | Self::Request(_) | Self::Ask(Ask::Turn(_) | Ask::Again) => true,
-            other => matches!(other, Self::ChooseInTray(TrayChoice::Messages(..))),
+            other => matches!(other, Self::ChooseInTray(TrayChoice::Messages(..)) | Self::PressRow(..)),
         }
     }
 }
@@ -67,6 +69,7 @@ pub fn dispatch(player: &mut RunPlayer, command: Command) {
         Command::Play(act) => dispatch_play_act(player, act),
         Command::Open(overlay) => acts::open(player, overlay),
         Command::ChooseInTray(choice) => acts::choose_in_tray(player, choice),
+        Command::PressRow(messages, name) => acts::press_row(player, messages, name),
         Command::ChooseSide(side) => acts::edit_partition(player, |draft| draft.side = side),
         Command::Request(input) => {
             acts::act(player, &[input]);

@@ -1,5 +1,5 @@
-//! Explains the learner's last act: its consequences as numbered sentences (a `Report`), whether the lesson's guarantee
-//! still holds, a playground's outcomes, and marks for the stage and the timeline.
+//! Explains the learner's run: its account, how things stand now (a `Report`), whether the lesson's guarantee still
+//! holds, a playground's outcomes, and marks for the stage and the timeline.
 
 use super::snapshot::set_if_changed;
 use crate::i18n::{Lang, fill};
@@ -13,8 +13,11 @@ use kit::board::{Flag, FlagKind, Marks, Remedy};
 use kit::session::playground::{
     Player as Playground, PlaygroundView, PromiseView as GuaranteeView, promise as guarantee_of,
 };
-use kit::session::{Narration as ConsequenceSearch, Playable, Report};
+use kit::session::{Account, Chapter, Narration as ConsequenceSearch, Playable, Report};
 use std::rc::Rc;
+
+/// A screen reader is told at most so many bold lines at once, the latest.
+const SPOKEN_LINES_MAX: usize = 4;
 
 /// Each refresh calls `select_act`, `find_consequences`, `update_contents` and `update_marks`, in order.
 #[derive(Default)]
@@ -25,6 +28,13 @@ pub struct ActExplanation {
     suggestion_report: Option<Report>,
     /// The sentences that are shown. They come from `search` or `suggestion_report`.
     report: Option<Rc<Report>>,
+    /// `None` while no act is explained.
+    account: Option<Box<Account>>,
+    chapters: Rc<[Rc<Chapter>]>,
+    /// The nodes of the lines at whose moment the run stands, after a rewind.
+    marked_nodes: Vec<NodeId>,
+    /// What a screen reader was last given.
+    spoken: String,
     guarantee: Option<GuaranteeView>,
     playground: Option<PlaygroundView>,
     /// The time of the playground's next planned act.
@@ -38,6 +48,14 @@ pub struct ActExplanation {
 impl ActExplanation {
     pub fn report(&self) -> Option<&Rc<Report>> {
         self.report.as_ref()
+    }
+
+    pub fn chapters(&self) -> &Rc<[Rc<Chapter>]> {
+        &self.chapters
+    }
+
+    pub fn marked_nodes(&self) -> &[NodeId] {
+        &self.marked_nodes
     }
 
     pub fn guarantee(&self) -> Option<&GuaranteeView> {
@@ -76,11 +94,28 @@ impl ActExplanation {
             playground.update(run);
             self.suggestion_report = playground.explanation(run, lang);
         }
+        self.read_account(run, authorship, lang);
         let previous = self.search.take().map(|(search, _)| search);
         let authorship = authorship.filter(|_| self.suggestion_report.is_none());
         self.search = authorship
             .and_then(|authorship| ConsequenceSearch::of(run, authorship.first_step, previous))
             .zip(authorship);
+    }
+
+    fn read_account(&mut self, run: &dyn Session, authorship: Option<Authorship>, lang: Lang) {
+        self.account = authorship.map(|authorship| {
+            let mut account = self.account.take().unwrap_or_default();
+            account.read(run, authorship.first_step, authorship.own_from, lang);
+            if let Some(report) = &self.suggestion_report {
+                account.summarise(run, &report.consequences);
+            }
+            account
+        });
+        set_if_changed(&mut self.chapters, self.account.as_mut().map_or_else(Vec::new, |it| it.chapters(run)));
+        let status = run.status();
+        let lines = self.chapters.last().into_iter().flat_map(|chapter| &chapter.lines);
+        let marked = lines.filter(|line| status.in_past && line.step + 1 == status.step);
+        self.marked_nodes = marked.flat_map(|line| line.nodes.iter().copied()).collect();
     }
 
     /// Searches for consequences until time is up. Returns whether all are known.
@@ -101,7 +136,7 @@ impl ActExplanation {
             .as_ref()
             .map(|(it, authorship)| it.report(run, authorship.first_step, authorship.own_from, lang));
         let report = found.or(self.suggestion_report.take());
-        let outcomes_before = self.spoken_outcomes(lang);
+
         self.playground = playground.map(|playground| playground.view(run, lang));
         self.planned_at = playground.and_then(|playground| playground.next_at(run));
         self.guarantee = report.as_ref().and_then(|_| guarantee_of(run, playground, lang));
@@ -110,13 +145,15 @@ impl ActExplanation {
         {
             guarantee.words.extend([" ", exception.get(lang)]);
         }
-        let outcomes = self.spoken_outcomes(lang);
-        if self.report.as_deref() == report.as_ref() && outcomes == outcomes_before {
-            return None;
+        // A suggestion's sentences and its outcomes are heard as one.
+        let between = if report.as_ref().is_some_and(|it| it.is_suggested) { " " } else { "\n" };
+        let mut spoken = report.as_ref().map_or_else(Vec::new, |it| spoken_report(it, self.chapters.last(), lang));
+        spoken.extend(self.spoken_outcomes(lang));
+        if self.report.as_deref() != report.as_ref() {
+            self.report = report.map(Rc::new);
         }
-        let spoken = report.as_ref().map(|report| spoken_report(report, self.report.as_deref(), lang));
-        self.report = report.map(Rc::new);
-        Some(spoken.unwrap_or_default() + &outcomes.unwrap_or_default())
+        let spoken = spoken.join(between);
+        (core::mem::replace(&mut self.spoken, spoken.clone()) != spoken).then_some(spoken)
     }
 
     /// Updates the marks on the stage and the timeline. Pins, which show the sentences' numbers, are included only if
@@ -175,12 +212,17 @@ pub fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> 
     }
 }
 
-/// A report as text for a screen reader. It repeats earlier sentences, since an announcement replaces the previous one.
-fn spoken_report(report: &Report, previous: Option<&Report>, lang: Lang) -> String {
-    let is_new_act = previous.is_none_or(|previous| (previous.step, &previous.title) != (report.step, &report.title));
-    let has_title = !report.title.is_empty() && (is_new_act || report.consequences.len() < 2);
-    let title = has_title.then(|| report.title.clone() + lang.pick(".", "。"));
-    let consequences = report.consequences.iter().map(|consequence| &consequence.sentence);
-    let all = title.iter().chain(consequences).chain(&report.ending).chain(&report.conclusion).chain(&report.request);
-    Vec::from_iter(all.map(String::as_str)).join(" ")
+/// What a screen reader should know, of which the live region says the parts that are new. A line that only counts
+/// repeats is left out.
+fn spoken_report(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> Vec<String> {
+    let mut spoken = Vec::from_iter(report.consequences.iter().map(|it| it.sentence.clone()));
+    if let Some(chapter) = chapter.filter(|_| !report.is_suggested) {
+        let bold =
+            chapter.lines.iter().rev().filter(|line| line.is_major && line.records.len() <= line.nodes.len().max(1));
+        spoken.extend(bold.take(SPOKEN_LINES_MAX).map(|line| line.sentence.clone()));
+        spoken.push(chapter.title.clone() + lang.pick(".", "。"));
+        spoken.reverse();
+    }
+    spoken.extend(report.gauges.iter().chain(&report.ending).chain(&report.conclusion).cloned());
+    spoken
 }

@@ -2,8 +2,9 @@
 
 use super::outbox::Effect;
 use super::overlays::Overlay;
+use super::snapshot::set_if_changed;
 use super::violation::FailedProperty;
-use super::{RunPlayer, cards, switching};
+use super::{PageKind, RunPlayer, cards, switching};
 use crate::session::{Drive, EventKind, Session, short};
 use crate::sim::{Input, MessageFault};
 use crate::ui::model::focus::{after_card, before_card};
@@ -11,8 +12,9 @@ use crate::ui::model::modes::{Authorship, Mode, PLAY_TAB, STORY_TAB};
 use crate::ui::model::prose::halves;
 use crate::ui::model::stage_tool::DELAY;
 use kit::board::Staging;
-use kit::session::{Playable, remedies};
+use kit::session::{Playable, TableView, in_flight, remedies};
 use std::cell::LazyCell;
+use std::rc::Rc;
 
 /// How long the search for an act's consequences may compute at a time: half a frame.
 const SEARCH_BUDGET_MS: f64 = 8.0;
@@ -50,7 +52,15 @@ impl RunPlayer {
     pub(super) fn refresh_stage(&mut self) {
         self.snapshot.status = self.run.borrow().status();
         self.snapshot.staged_card = cards::on_stage(self);
-        let staging = staging(self, &**self.run.borrow());
+        let run = self.run.clone();
+        let run = &**run.borrow();
+        let mut staging = staging(self, run);
+        staging.has_list = authorship(self).is_some();
+        let rows = if staging.has_list { in_flight(run, self.lang) } else { Vec::new() };
+        set_if_changed(&mut self.snapshot.in_flight, rows);
+        let may_have_table = self.is_free() && self.page == PageKind::Lesson && !self.panels.is_presenting();
+        self.snapshot.node_table =
+            may_have_table.then(|| TableView::read(run, &mut staging, self.lang)).flatten().map(Rc::new);
         self.overlays.forget_stale_messages(self.run_id(), &staging.scene);
         if *self.snapshot.staging != staging {
             self.snapshot.set_staging(staging);
@@ -163,20 +173,24 @@ fn label_delays(run: &dyn Session, staging: &mut Staging) {
     }
 }
 
+/// Which acts the page explains; `None` unless the learner is in control. In a story that holds after an act, until the
+/// run pauses at a card, which explains it better.
+fn authorship(player: &RunPlayer) -> Option<Authorship> {
+    let shown = player.modes.shown();
+    let first_act_step = shown.interrupted.filter(|_| cards::paused_at(player).is_none());
+    if player.is_free() { Some(shown.authorship) } else { first_act_step.map(Authorship::since) }
+}
+
 fn refresh_explanation(player: &mut RunPlayer) {
     let run = player.run.clone();
     let run = &**run.borrow();
-    let shown = player.modes.shown();
-    // In a story, explain the learner's acts only if the run is not paused at a card, which explains them better.
-    let first_act_step = shown.interrupted.filter(|_| cards::paused_at(player).is_none());
-    let authorship = if player.is_free() { Some(shown.authorship) } else { first_act_step.map(Authorship::since) };
+    let authorship = authorship(player);
     player.explanation.select_act(run, authorship, player.modes.playground_mut(), player.lang);
     player.compute_explanation();
-    let Some(announcement) = player.explanation.update_contents(run, player.modes.playground(), player.lang) else {
-        return;
-    };
-    player.outbox.announce(&announcement);
-    let last = player.explanation.report().and_then(|report| report.consequences.last());
+    if let Some(announcement) = player.explanation.update_contents(run, player.modes.playground(), player.lang) {
+        player.outbox.announce(&announcement);
+    }
+    let last = player.explanation.chapters().last().and_then(|chapter| chapter.lines.last());
     let reveals_answer = last.is_some_and(|last| player.questions.is_guess_spoiled_by(last.at));
     if reveals_answer && !(player.platform.is_guess_unfolded)() {
         player.questions.drop_guess();

@@ -10,12 +10,16 @@ use crate::session::{
 use crate::sim::{Input, NodeId};
 use crate::ui::model::modes::{Mode, OwnedRun};
 use kit::board::Staging;
-use kit::session::Playable;
+use kit::session::{FlightRow, Playable, TableView};
 use std::rc::Rc;
 
 pub struct Snapshot {
     pub status: Status,
     pub staging: Rc<Staging>,
+    /// The list of the messages in flight, where the stage has one.
+    pub in_flight: Rc<[FlightRow]>,
+    /// The table of nodes, which a narrow screen shows.
+    pub node_table: Option<Rc<TableView>>,
     /// The index of the card whose sentences are numbered on the stage.
     pub staged_card: Option<usize>,
     /// The nodes that the staged card is about. They get the first lanes of the timeline.
@@ -46,6 +50,8 @@ impl Snapshot {
         Self {
             status,
             staging: Rc::default(),
+            in_flight: Rc::default(),
+            node_table: None,
             staged_card: None,
             lane_nodes: Rc::default(),
             revision: 0,

@@ -43,7 +43,14 @@ fn current_moment(view: &View) -> Result<Moment, LinkError> {
     }
     let consequences = view.explanation.report().into_iter().flat_map(|report| &report.consequences);
     let past = consequences.filter(|it| it.at <= view.snapshot.status.now).take(LINES_MAX);
-    Ok(Moment { run, text: Vec::from_iter(past.map(|it| it.sentence.clone())).join("\n"), ..Moment::default() })
+    let mut sentences = Vec::from_iter(past.map(|it| &*it.sentence));
+    if let Some((report, chapter)) =
+        view.explanation.report().filter(|it| !it.is_suggested).zip(view.explanation.chapters().last())
+    {
+        let bold = chapter.lines.iter().filter(|line| line.is_major).map(|line| &*line.sentence);
+        sentences.extend(bold.take(LINES_MAX - 1).chain(report.conclusion.as_deref()));
+    }
+    Ok(Moment { run, text: sentences.join("\n"), ..Moment::default() })
 }
 
 #[derive(PartialEq, Properties)]

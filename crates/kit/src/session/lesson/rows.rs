@@ -136,11 +136,11 @@ impl MessageRow {
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 #[non_exhaustive]
 pub enum Rank {
-    /// It is listed among the events, and never told as a consequence.
+    /// It is listed among the events, and left out of the account.
     Detail,
-    /// A reaction, such as a retry. It is told when little else happens.
+    /// A reaction, such as a retry. It has a line in the account.
     Minor,
-    /// A turn or an outcome, such as a new leader or a second charge. It is also told when it fails to happen.
+    /// A turn or an outcome, such as a new leader or a second charge. Its line is bold.
     Major,
 }
 
@@ -162,6 +162,8 @@ pub struct NoteRow {
     pub rank: Rank,
     /// What its node does, so that the node's name and these words make a sentence: "wins the election".
     pub words: String,
+    /// The words for several such notes of one node, of which this is the last. A `#` stands for their number.
+    pub repeated: Option<String>,
     /// Its mark on the timeline, where *Next event* stops.
     pub mark: Option<MarkKind>,
     /// A word or two for the history strip.
@@ -173,6 +175,6 @@ pub struct NoteRow {
 impl NoteRow {
     /// A row with nothing but words. [`crate::notes!`] calls this.
     pub fn new(rank: Rank, words: String) -> Self {
-        Self { rank, words, mark: None, moment: None, phase: None }
+        Self { rank, words, repeated: None, mark: None, moment: None, phase: None }
     }
 }

@@ -17,7 +17,7 @@ use super::service::Service;
 use super::spans::ReadSpans;
 use super::story::Script;
 use crate::scene::{
-    Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, Operation, Pictogram, SceneSet, Site, Subject, Zone,
+    Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, NodeTable, Operation, Pictogram, SceneSet, Site, Subject, Zone,
 };
 use engine::checks::Watch;
 use engine::checks::linearizable::Judged;
@@ -134,6 +134,12 @@ pub trait Picture: Lesson {
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         let _ = (params, lang);
         Vec::new()
+    }
+    /// In free play on a narrow screen, draws the nodes as discs and their state as this table. Give one if the plates
+    /// leave the arrows no room. A run with more than 12 nodes, a backdrop or sites keeps its plates.
+    fn table(params: &Params) -> Option<&'static NodeTable> {
+        let _ = params;
+        None
     }
     /// What a node is.
     fn kind(world: &World<Self::P>, id: NodeId, lang: Lang) -> NodeKind {

@@ -51,14 +51,16 @@ impl<'a> Gesture<'a> {
 
 /// The acts among these entries, the latest first. Requests that repeat by themselves, and their end, are the page's.
 pub(super) fn acts(entries: &[Entry]) -> impl Iterator<Item = Gesture<'_>> {
-    let all = entries.chunk_by(|one, next| {
-        one.step + 1 == next.step && one.at == next.at && is_one_gesture(&one.input, &next.input)
-    });
-    all.rev().map(Gesture).filter(|act| match act.first() {
+    entries.chunk_by(continues).rev().map(Gesture).filter(|act| match act.first() {
         Input::Every(schedule) => !matches!(schedule.input, Input::Request(..)),
         Input::StopSchedules => false,
         _ => true,
     })
+}
+
+/// Whether the `next` entry belongs to the same gesture.
+pub(super) fn continues(one: &Entry, next: &Entry) -> bool {
+    one.step + 1 == next.step && one.at == next.at && is_one_gesture(&one.input, &next.input)
 }
 
 fn is_one_gesture(one: &Input, next: &Input) -> bool {

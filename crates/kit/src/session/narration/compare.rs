@@ -10,7 +10,7 @@ use crate::session::lesson::rows::Rank;
 use crate::session::world::trace::{Head, Plain};
 use engine::checks::Verdict;
 use engine::i18n::Lang;
-use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, RecordId};
+use engine::sim::{Input, MessageFault, Micros, NodeId, RecordId};
 
 /// An answer is late or early if it is off by this much, and by half of the time that it takes without the act. After a
 /// delay, this much later is enough.
@@ -19,24 +19,19 @@ const LATE_MIN: Micros = Micros::from_ms(20);
 /// So many nodes are a crowd.
 const CROWD: u16 = 16;
 
-/// How the runs differ. A record is of the run with the act, unless it says otherwise.
+/// How the runs differ.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub(super) enum Difference {
     /// A message is lost, one that was delayed or copied arrives, or a request sets out. This is the act itself at work.
-    Direct(RecordId),
-    /// Only the run with the act has this note, or this end of a request.
-    Added(RecordId),
-    /// Only the run without the act has this note.
-    Missing(RecordId),
-    /// Only the run without the act answers the request that it began with this record. In the other, its client has
-    /// crashed (true), or waits.
-    Unanswered(RecordId, bool),
-    /// A request ends like this, and without the act like that.
-    Changed(RecordId, RecordId),
-    /// This answer or note comes without the act too, at that time.
-    Shifted(RecordId, Micros),
-    /// The property at this place is violated.
-    Broken(usize, RecordId),
+    Direct,
+    /// Only the run with the act has a note, or the end of a request.
+    Added,
+    /// Only the run without the act has one.
+    Missing,
+    /// An answer is another, or an answer or a note comes at another time.
+    Changed,
+    /// A property is violated.
+    Broken,
     /// The gauge at this place has these values: before the act, with it, and without it.
     Moved(usize, [u32; 3]),
 }
@@ -46,9 +41,9 @@ pub(super) struct Finding {
     pub difference: Difference,
     pub at: Micros,
     pub node: Option<NodeId>,
-    /// How much it is worth telling, from 0 to 9.
+    /// How much it is worth skipping to, from 0 to 9.
     pub weight: u8,
-    /// Of findings of one kind, only the first is told.
+    /// Of findings of one kind, only the first counts.
     pub kind: String,
 }
 
@@ -58,18 +53,13 @@ impl Finding {
     }
 
     pub fn is_direct(&self) -> bool {
-        matches!(self.difference, Difference::Direct(_))
+        matches!(self.difference, Difference::Direct)
     }
 
-    /// Its place in the telling. Of those at one time, the act itself comes first, and a broken property after its cause.
+    /// Its place in time. Of those at one time, the act itself comes first, and a broken property after its cause.
     pub fn order(&self) -> (Micros, bool, bool) {
-        let is_broken = matches!(self.difference, Difference::Broken(..));
+        let is_broken = matches!(self.difference, Difference::Broken);
         (self.at, !self.is_direct(), is_broken)
-    }
-
-    /// Whether it says that something has not happened, which may stop being true.
-    pub fn is_absence(&self) -> bool {
-        matches!(self.difference, Difference::Missing(_) | Difference::Unanswered(..))
     }
 }
 
@@ -93,17 +83,17 @@ impl Comparison<'_> {
         found.extend(self.with.calls.iter().filter_map(|call| self.ended(call)));
         found.extend(self.without.calls.iter().filter_map(|call| self.unanswered(call)));
         let properties = self.with.run.properties().into_iter().zip(self.without.run.properties());
-        for (place, (with, without)) in properties.enumerate() {
+        for (with, without) in properties {
             if let (Verdict::Violated(mark, _), false) =
                 (with.verdict, matches!(without.verdict, Verdict::Violated(..)))
             {
                 let node = self.with.run.trace().head(mark.record).and_then(|record| record.node);
                 for cause in &mut found {
-                    if cause.at == mark.at && matches!(cause.difference, Difference::Added(_)) {
+                    if cause.at == mark.at && matches!(cause.difference, Difference::Added) {
                         cause.weight = cause.weight.max(8);
                     }
                 }
-                let difference = Difference::Broken(place, mark.record);
+                let difference = Difference::Broken;
                 found.push(Finding { difference, at: mark.at, node, weight: 9, kind: with.id.to_owned() });
             }
         }
@@ -131,13 +121,13 @@ impl Comparison<'_> {
         for is_periodic in [false, true] {
             let mut struck = self.with.records().filter(is_struck);
             let first = struck.find(|record| trace.is_periodic(record.id) == is_periodic);
-            if let Some(Head { id, at, node: Some(node), .. }) = first {
+            if let Some(Head { at, node: Some(node), .. }) = first {
                 let weight = match is_periodic {
                     _ if self.is_delay() => 5,
                     true => 0,
                     false => 3,
                 };
-                found.push(Finding::new(Difference::Direct(id), (at, node), weight, "message"));
+                found.push(Finding::new(Difference::Direct, (at, node), weight, "message"));
             }
         }
     }
@@ -157,25 +147,7 @@ impl Comparison<'_> {
         let usual: Vec<_> = self.without.records().filter_map(|record| lost_between(self.without, &record)).collect();
         let is_new = |record: &Head| lost_between(self.with, record).is_some_and(|way| !usual.contains(&way));
         let record = self.with.records().find(is_new)?;
-        Some(Finding::new(Difference::Added(record.id), (record.at, record.node?), 8, "lost"))
-    }
-
-    /// The event of the run with the act that ends an absence: the missing note after all, or the awaited answer.
-    pub fn made_up_for(&self, finding: &Finding) -> Option<Finding> {
-        let (difference, at) = match finding.difference {
-            Difference::Missing(_) => {
-                let mut notes = self.with.notes.iter();
-                let note = notes.find(|note| Some(note.node) == finding.node && note.kind == finding.kind)?;
-                (Difference::Added(note.record), note.at)
-            }
-            Difference::Unanswered(invoked, _) => {
-                let call = self.without.calls.iter().find(|call| call.invoked == invoked)?;
-                let end = self.counterpart(call, self.with)?.end.as_ref()?;
-                (Difference::Added(end.record), end.at)
-            }
-            _ => return None,
-        };
-        Some(Finding { difference, at, ..finding.clone() })
+        Some(Finding::new(Difference::Added, (record.at, record.node?), 8, "lost"))
     }
 
     fn notes(&self, found: &mut Vec<Finding>) {
@@ -201,14 +173,14 @@ impl Comparison<'_> {
             });
             if is_news {
                 let weight = if note.rank == Rank::Major { 7 } else { 4 };
-                found.push(Finding::new(Difference::Added(note.record), (note.at, note.node), weight, &note.kind));
+                found.push(Finding::new(Difference::Added, (note.at, note.node), weight, &note.kind));
             }
         }
         let is_missed = |note: &&Note| self.touched.contains(&note.node) || !self.is_routine(note);
         missing.retain(|note| note.rank == Rank::Major && is_missed(note));
         for note in missing {
             if !self.with.notes.iter().any(|other| other.node == note.node && other.kind == note.kind) {
-                found.push(Finding::new(Difference::Missing(note.record), (note.at, note.node), 5, &note.kind));
+                found.push(Finding::new(Difference::Missing, (note.at, note.node), 5, &note.kind));
             }
         }
     }
@@ -221,8 +193,8 @@ impl Comparison<'_> {
         };
         for note in self.with.notes.iter().filter(|note| note.rank == Rank::Major) {
             let usual = only(self.with, note).and(only(self.without, note));
-            if let Some(usual) = usual.filter(|usual| note.at >= *usual + self.with.run.pace()) {
-                found.push(Finding::new(Difference::Shifted(note.record, usual), (note.at, note.node), 6, &note.kind));
+            if usual.is_some_and(|usual| note.at >= usual + self.with.run.pace()) {
+                found.push(Finding::new(Difference::Changed, (note.at, note.node), 6, &note.kind));
             }
         }
     }
@@ -303,7 +275,7 @@ impl Comparison<'_> {
         let other_end = other.and_then(|other| other.end.as_ref());
         match (&end.reply, other_end.map(|end| &end.reply)) {
             (None, Some(None)) => None,
-            (None, _) => finding(Difference::Added(end.record), 7, "end"),
+            (None, _) => finding(Difference::Added, 7, "end"),
             (Some(reply), Some(Some(usual))) => {
                 let other_end = other_end?;
                 let off = end.at.max(other_end.at) - end.at.min(other_end.at);
@@ -313,12 +285,11 @@ impl Comparison<'_> {
                     let is_chance = is_numbers
                         && self.with.run.state.world.node_count() >= CROWD
                         && !self.touched.contains(&call.client);
-                    finding(Difference::Changed(end.record, other_end.record), if is_numbers { 5 } else { 8 }, "end")
-                        .filter(|_| !is_chance)
+                    finding(Difference::Changed, if is_numbers { 5 } else { 8 }, "end").filter(|_| !is_chance)
                 } else if off >= LATE_MIN
                     && (off + off >= other_end.at - other?.invoked_at || self.is_delay() && end.at > other_end.at)
                 {
-                    finding(Difference::Shifted(end.record, other_end.at), 6, "end")
+                    finding(Difference::Changed, 6, "end")
                 } else {
                     None
                 }
@@ -327,7 +298,7 @@ impl Comparison<'_> {
             (Some(_), _) => {
                 let is_act = self.is_asked(call.client);
                 let is_in_both = other.is_some() || call.invoked < self.with.first;
-                finding(Difference::Added(end.record), 8, "end").filter(|_| is_act || is_in_both)
+                finding(Difference::Added, 8, "end").filter(|_| is_act || is_in_both)
             }
         }
     }
@@ -339,18 +310,7 @@ impl Comparison<'_> {
             Some(other) => other.end.is_none() && other.invoked_at <= end.at,
             None => call.invoked < self.without.first,
         };
-        let has_crashed = |record: Head| {
-            record.node == Some(call.client)
-                && matches!(record.what, Plain::Torn | Plain::Input(Input::Node(_, NodeFault::Crash)))
-        };
-        waits.then(|| {
-            Finding::new(
-                Difference::Unanswered(call.invoked, self.with.records().any(has_crashed)),
-                (end.at, call.client),
-                6,
-                "end",
-            )
-        })
+        waits.then(|| Finding::new(Difference::Missing, (end.at, call.client), 6, "end"))
     }
 }
 

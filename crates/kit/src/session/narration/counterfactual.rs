@@ -1,12 +1,10 @@
-//! Two copies of a run, with an act and without it, and the differences that are worth telling.
+//! Two copies of a run, with an act and without it, and the differences that *Skip* stops at.
 
 use super::act::Gesture;
 use super::compare::{Comparison, Difference, Finding};
 use super::observed::Observed;
-use super::report::Consequence;
 use super::sentences::{Voice, spaced};
 use crate::session::api::session::Session;
-use crate::session::lesson::declarations::Outlook;
 use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::Mirror;
 use crate::session::script::Entry;
@@ -15,7 +13,7 @@ use core::ops::Range;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 
-pub(super) const CONSEQUENCES_MAX: usize = 3;
+const CONSEQUENCES_MAX: usize = 3;
 /// The last place is kept for a finding of this weight, which may come much later than a lost message or a minor note.
 const WEIGHT_OF_LAST: u8 = 5;
 /// The copies first run ahead for so many of the lesson's paces, the time that it takes to recover from a fault.
@@ -36,15 +34,17 @@ pub(super) struct Counterfactual {
     place: Range<usize>,
     pub with: Observed,
     without: Observed,
-    /// The lesson's outlook right after the act, in each language, if the act changed it.
-    outlook: [Option<Outlook>; 2],
+    /// Whether the act changed the lesson's outlook at once.
+    changes_outlook: bool,
     /// The copies run on until this time.
     target: Micros,
     /// They have been compared up to this time; `None` before the first comparison.
     compared: Option<Micros>,
     is_exhausted: bool,
     steps: u32,
-    told: Vec<Finding>,
+    stops: Vec<Finding>,
+    /// The gauges that the act has moved.
+    moved: Vec<Finding>,
     /// When the runs first differ in more than the messages that the act struck.
     first_change: Option<Micros>,
     /// When they first differ in the time or the number of answers or notes.
@@ -65,29 +65,23 @@ impl Counterfactual {
         for _ in act.0 {
             with.step();
         }
-        let outlook = Lang::ALL.map(|lang| {
-            let [after, before] = [&with, &without].map(|copy| copy.run.state.world.outlook(lang));
-            after.filter(|after| before.is_none_or(|before| before.sentence != after.sentence))
-        });
+        let [after, before] =
+            [&with, &without].map(|copy| copy.run.state.world.outlook(Lang::En).map(|it| it.sentence));
         Self {
             script: script.to_vec(),
             place,
             target: script[script.len() - 1].at + Micros(run.pace().0 * PACES_AHEAD),
             with,
             without,
-            outlook,
+            changes_outlook: after.is_some() && after != before,
             compared: None,
             is_exhausted: false,
             steps: 0,
-            told: Vec::new(),
+            stops: Vec::new(),
+            moved: Vec::new(),
             first_change: None,
             first_shift: None,
         }
-    }
-
-    /// The lesson's outlook right after the act, if the act changed it.
-    pub fn outlook(&self, lang: Lang) -> Option<&str> {
-        Some(&self.outlook[usize::from(lang == Lang::Zh)].as_ref()?.sentence)
     }
 
     pub fn act(&self) -> Gesture<'_> {
@@ -99,9 +93,7 @@ impl Counterfactual {
     pub fn work(&mut self, now: Micros, time_to_stop: &dyn Fn() -> bool) -> bool {
         let pace = self.with.run.pace();
         if self.is_exhausted
-            || self
-                .compared
-                .is_some_and(|compared| compared > now && !self.looks_further() || self.room() == 0 && !self.awaits())
+            || self.compared.is_some_and(|compared| compared > now && !self.looks_further() || self.room() == 0)
         {
             return true;
         }
@@ -153,27 +145,16 @@ impl Counterfactual {
         self.with.next_at().min(self.without.next_at())
     }
 
-    /// Whether something is told as not having happened, so that the copies must go on to see if it does.
-    fn awaits(&self) -> bool {
-        self.told.iter().any(|finding| finding.is_absence() && self.made_up_for(finding).is_none())
-    }
-
-    /// The later event with which an absence ends.
-    fn made_up_for(&self, finding: &Finding) -> Option<Finding> {
-        let comparison = Comparison { act: self.act(), with: &self.with, without: &self.without, touched: &[] };
-        comparison.made_up_for(finding)
-    }
-
-    /// That a request sets out is told only until its place is needed for what came of it.
+    /// That a request sets out counts only until its place is needed for what came of it.
     fn is_provisional(&self, finding: &Finding) -> bool {
         finding.is_direct() && matches!(self.act().first(), Input::Request(..))
     }
 
-    /// How many more consequences can be told. One place is left for the outlook, or for what came of a later request.
+    /// How many more consequences can be chosen. One place is left for the outlook, or for what came of a later request.
     fn room(&self) -> usize {
-        let told = self.told.iter().filter(|it| !self.is_provisional(it));
-        let kept = usize::from(self.outlook[0].is_some() || self.request_at().is_some());
-        CONSEQUENCES_MAX - told.count() - kept
+        let stops = self.stops.iter().filter(|it| !self.is_provisional(it));
+        let kept = usize::from(self.changes_outlook || self.request_at().is_some());
+        CONSEQUENCES_MAX - stops.count() - kept
     }
 
     /// Chooses further consequences among the differences up to a time. Those that were chosen stay.
@@ -181,15 +162,16 @@ impl Counterfactual {
         let touched = self.struck(self.act());
         let comparison = Comparison { act: self.act(), with: &self.with, without: &self.without, touched: &touched };
         let (mut findings, first_shift) = (comparison.findings(), comparison.first_shift());
+        self.moved = findings.iter().filter(|it| matches!(it.difference, Difference::Moved(..))).cloned().collect();
         findings.retain(|finding| {
             finding.at <= until && self.compared.is_none_or(|compared| finding.at > compared.min(now))
         });
         let first = findings.iter().filter(|finding| !finding.is_direct()).map(|finding| finding.at).min();
         self.first_change = self.first_change.or(first);
         self.first_shift = first_shift;
-        // What the later request causes is told with it.
+        // What the later request causes counts for that request.
         if let Some(at) = self.request_at() {
-            findings.retain(|it| it.at < at || it.kind != "end" || it.is_absence());
+            findings.retain(|it| it.at < at || it.kind != "end" || it.difference == Difference::Missing);
         }
         self.compared = Some(until);
         let (since, pace) = (self.act().at(), self.with.run.pace().0.max(1));
@@ -198,19 +180,19 @@ impl Counterfactual {
             |finding: &&Finding| i128::from(finding.weight) * i128::from(pace) - i128::from((finding.at - since).0);
         while self.room() > 0 {
             let best = match self.room() {
-                CONSEQUENCES_MAX if self.told.is_empty() => {
+                CONSEQUENCES_MAX if self.stops.is_empty() => {
                     findings.iter().min_by_key(|finding| (finding.order(), u8::MAX - finding.weight))
                 }
                 _ => {
                     let least = if self.room() == 1 { WEIGHT_OF_LAST } else { 1 };
                     let is_new = |finding: &&Finding| {
-                        finding.weight >= least && self.told.iter().all(|told| told.kind != finding.kind)
+                        finding.weight >= least && self.stops.iter().all(|stop| stop.kind != finding.kind)
                     };
                     findings.iter().rev().filter(is_new).max_by_key(worth)
                 }
             };
             let Some(best) = best else { break };
-            self.told.insert(self.told.partition_point(|told| told.order() <= best.order()), best.clone());
+            self.stops.insert(self.stops.partition_point(|stop| stop.order() <= best.order()), best.clone());
         }
     }
 
@@ -230,16 +212,9 @@ impl Counterfactual {
         nodes
     }
 
-    /// The title of its act, or of an earlier one. The acts from the step `own_from` on are the reader's.
-    pub fn title(&self, act: Gesture, own_from: u32, lang: Lang) -> String {
-        let run = &self.without.run;
-        let words = Voice { run, lang }.title(act, self.struck(act).first().copied());
-        spaced(&(act.author(own_from, lang).to_owned() + &words))
-    }
-
     /// When the first consequence after this time comes.
     pub fn next_at(&self, known: Micros) -> Option<Micros> {
-        let mut times = self.told.iter().map(|finding| finding.at);
+        let mut times = self.stops.iter().map(|finding| finding.at);
         times.find(|at| *at > known)
     }
 
@@ -253,44 +228,20 @@ impl Counterfactual {
         self.is_exhausted && self.request_at().is_some_and(|at| self.reached() <= at)
     }
 
-    /// The consequences up to a time, each with its weight.
-    pub fn consequences(&self, known: Micros, lang: Lang) -> Vec<(u8, Consequence)> {
-        let (act, [with, without]) =
-            (self.act(), [&self.with, &self.without].map(|copy| Voice { run: &copy.run, lang }));
-        let outlook = self.outlook[usize::from(lang == Lang::Zh)].clone();
-        let outlook = outlook.map(|it| Consequence {
-            at: act.at(),
-            node: it.node.or_else(|| self.struck(act).first().copied()),
-            record: None,
-            sentence: it.sentence,
-        });
-        // Past the end of the copies, nobody knows whether an absence lasts.
-        let seen_for = (self.is_exhausted && self.reached() <= known).then(|| self.reached() - act.at());
-        let now_true = |finding: &Finding| {
-            let later = self.made_up_for(finding).filter(|later| later.at <= known);
-            later.unwrap_or_else(|| finding.clone())
+    /// How the act has moved the gauges, up to a time.
+    pub fn gauges(&self, known: Micros, lang: Lang) -> Vec<String> {
+        let sentence = |finding: &Finding| match finding.difference {
+            Difference::Moved(place, values) if finding.at <= known => {
+                Voice { run: &self.with.run, lang }.moved(place, values)
+            }
+            _ => None,
         };
-        let mut findings: Vec<Finding> = self.told.iter().filter(|finding| finding.at <= known).map(now_true).collect();
-        findings.sort_by_key(|finding| finding.at);
-        findings.dedup_by_key(|finding| finding.difference);
-        if findings.len() + usize::from(outlook.is_some()) > CONSEQUENCES_MAX {
-            findings.retain(|finding| !self.is_provisional(finding));
-        }
-        // With both, one place remains: an election's start gives way to its result.
-        if let ([first, last], Some(_), Some(_)) = (&findings[..], &outlook, self.request_at()) {
-            findings.remove(usize::from(last.weight < first.weight));
-        }
-        let told = findings.into_iter().filter_map(|finding| {
-            let record = match finding.difference {
-                Difference::Missing(_) | Difference::Unanswered(..) | Difference::Moved(..) => None,
-                Difference::Direct(id) | Difference::Added(id) | Difference::Changed(id, _) => Some(id),
-                Difference::Shifted(id, _) | Difference::Broken(_, id) => Some(id),
-            };
-            let sentence = spaced(&with.difference(without, act.first(), finding.difference, seen_for)?);
-            let told = Consequence { at: finding.at, node: finding.node, record, sentence };
-            Some((finding.weight, told))
-        });
-        outlook.map(|it| (WEIGHT_OF_LAST, it)).into_iter().chain(told).collect()
+        self.moved.iter().filter_map(sentence).map(|words| spaced(&words)).collect()
+    }
+
+    /// The nodes at which the runs have differed, up to a time.
+    pub fn affected(&self, known: Micros) -> impl Iterator<Item = NodeId> {
+        self.stops.iter().filter(move |finding| finding.at <= known).filter_map(|finding| finding.node)
     }
 
     /// How far the reader has seen the run go as the copy with the act does. A run that has ended is seen for good.
@@ -304,12 +255,9 @@ impl Counterfactual {
         }
     }
 
-    /// What to say in place of consequences, while there are none. If it `is_last`, the outlook gives the reason.
-    pub fn ending(&self, run: &dyn Session, is_last: bool, lang: Lang) -> Option<String> {
-        let (compared, known) = (self.compared?, self.known_until(run));
-        if self.told.iter().any(|finding| finding.at > known) {
-            return Some(say!(lang, "What follows from it shows as the run plays on.", "继续运行，就会看到它的后果。"));
-        }
+    /// Says that the act has made no difference up to the time `known`, if it has not, and none is in sight.
+    pub fn no_difference(&self, known: Micros, lang: Lang) -> Option<String> {
+        let compared = self.compared.filter(|_| self.stops.is_empty() && !self.changes_outlook)?;
         // A lesson that counts its answers, and records none, can be compared only by those totals.
         let is_counted = self.with.calls.is_empty()
             && self.without.calls.is_empty()
@@ -322,15 +270,11 @@ impl Counterfactual {
             true => lang.pick(", apart from when or how often things happen", "，只是事情发生的时间或次数有所不同"),
             false => "",
         };
-        let mut words = match self.is_exhausted && compared < known {
+        Some(match self.is_exhausted && compared < known {
             true => {
                 say!(lang, "{what} in the first {}{but}.", "最初 {} 内{what}{but}。", short(compared - self.act().at()))
             }
             false => say!(lang, "{what} so far{but}.", "到目前为止{what}{but}。"),
-        };
-        if is_last && let (None, Some(outlook)) = (&self.outlook[0], AnyRun::of(run)?.state.world.outlook(lang)) {
-            words = words + lang.pick(" ", "") + &outlook.sentence;
-        }
-        Some(words)
+        })
     }
 }

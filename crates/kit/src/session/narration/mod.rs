@@ -1,9 +1,12 @@
-//! What followed an act, in sentences. Two copies of the run go on from the act, one with it and one without, and what
-//! happens in them is compared.
+//! A run in sentences. The account is read from the run alone. A copy of the run without its last act says whether
+//! that act made a difference, when the next one comes, and how it moved the gauges.
 
+pub(super) mod account;
 mod act;
 mod compare;
 mod counterfactual;
+mod folding;
+pub(super) mod lines;
 mod observed;
 mod outcome;
 pub(super) mod reasons;

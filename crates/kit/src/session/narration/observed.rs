@@ -14,7 +14,6 @@ const RECORDS_MAX: u32 = 20_000;
 
 /// A note above the rank of a detail. Notes are compared as data, so that no wording changes what is told.
 pub(super) struct Note {
-    pub record: RecordId,
     pub at: Micros,
     pub node: NodeId,
     pub rank: Rank,
@@ -34,7 +33,6 @@ pub(super) struct Call {
 
 /// The end of a request.
 pub(super) struct End {
-    pub record: RecordId,
     pub at: Micros,
     /// `None` if the client gave up.
     pub reply: Option<String>,
@@ -53,7 +51,7 @@ pub(super) struct Observed {
     mirror: Mirror,
 }
 
-/// A reply without its numbers.
+/// Words without their numbers.
 pub(super) fn kind_of(words: &str) -> String {
     words.chars().filter(|letter| !letter.is_ascii_digit()).collect()
 }
@@ -121,14 +119,14 @@ impl Observed {
                     self.calls.push(call(client, op, invocation(trace, id)?)?);
                 }
                 let reply = trace.reply(id, Lang::En).map(|(words, _)| words);
-                self.calls[place].end = Some(End { record: id, at: record.at, reply });
+                self.calls[place].end = Some(End { at: record.at, reply });
             }
             _ => {
                 let row = self.run.state.world.note_row(trace, id, Lang::En)?;
                 if row.rank > Rank::Detail {
                     let (at, node, values) = (record.at, record.node?, trace.note(id));
                     let kind = values.as_ref().map(Group::kind).unwrap_or_default();
-                    self.notes.push(Note { record: id, at, node, rank: row.rank, values, kind });
+                    self.notes.push(Note { at, node, rank: row.rank, values, kind });
                 }
             }
         }

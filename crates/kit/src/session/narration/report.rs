@@ -1,8 +1,8 @@
-//! [`Narration`]: the last act of a run, and up to three of its consequences. A fault is still told after the
-//! requests that follow it.
+//! [`Narration`]: how things stand after the last act of a run, and whether that act has made a difference. A fault
+//! still counts after the requests that follow it.
 
 use super::act::{Gesture, acts};
-use super::counterfactual::{CONSEQUENCES_MAX, Counterfactual};
+use super::counterfactual::Counterfactual;
 use super::outcome::{conclusion, latest_request};
 use super::sentences::{Voice, spaced};
 use super::title::flag;
@@ -20,11 +20,11 @@ const FLAGS_MAX: usize = 12;
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// When it happened, or would have.
+    /// When it happened.
     pub at: Micros,
     /// Where.
     pub node: Option<NodeId>,
-    /// Its record, if it did happen.
+    /// Its record.
     pub record: Option<RecordId>,
     /// What happened.
     pub sentence: String,
@@ -42,29 +42,27 @@ pub struct Report {
     pub last: (u32, Micros),
     /// Whether the reader did that.
     pub is_own: bool,
-    /// "You crashed S1".
-    pub title: String,
-    /// The title of the act before it.
-    pub earlier: Option<String>,
-    /// The title of the last request after it.
-    pub later: Option<String>,
-    /// The consequences that the run has come to, in order.
+    /// Whether all acts were a playground's suggestions, which the lesson explains itself.
+    pub is_suggested: bool,
+    /// The lesson's sentences on those, in order.
     pub consequences: Vec<Consequence>,
-    /// While there are no consequences: says that the act has made no difference, or that they are to come.
+    /// How the act has moved the lesson's gauges.
+    pub gauges: Vec<String>,
+    /// Says that the act has made no difference, if it has not.
     pub ending: Option<String>,
-    /// How things stand now, and why, unless the sentences before it say that.
+    /// How things stand now, and why.
     pub conclusion: Option<String>,
     /// How the clients' latest request since the last act has ended, or that it has not.
     pub request: Option<String>,
     /// When the next consequence comes, unless the reader acts first.
     pub next_at: Option<Micros>,
-    /// The nodes that it and the act before it struck.
+    /// The nodes that it and the act before it struck, and those at which it has made a difference.
     pub touched: Vec<NodeId>,
     /// The latest acts and the numbers of the consequences, for the history strip.
     pub flags: Vec<Flag>,
 }
 
-/// Works out what followed the last act of a run, a few steps at a time.
+/// Compares a run with a copy that lacks its last act, a few steps at a time.
 pub struct Narration {
     last: Counterfactual,
     /// The fault before it, if only requests have followed that.
@@ -105,94 +103,41 @@ impl Narration {
     pub fn report(&self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) -> Report {
         let (main, last) = (self.fault.as_ref().unwrap_or(&self.last), &self.last);
         let (act, known) = (main.act(), last.known_until(run));
-        let title = |act: Gesture| last.title(act, own_from, lang);
         let all = || acts(&last.script).take_while(|act| act.step() >= first_step);
         let other = all().find(|other| *other != act);
-        let mut consequences = self.consequences(known, lang);
-        let fault = all().find(|act| act.first().is_fault());
-        let conclusion =
-            AnyRun::of(run).and_then(|run| conclude(run, fault?, main.outlook(lang), &mut consequences, lang));
-        let coming = [main, last].into_iter();
-        let coming = coming.filter_map(|it| Some((it.next_at(known)?, it)));
-        let (next_at, next) = coming.min_by_key(|(at, _)| *at).unzip();
+        let struck = [act].into_iter().chain(other).flat_map(|act| last.struck(act));
+        let conclude = |run: &AnyRun| {
+            let after_fault = all().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
+            let has_outlook =
+                run.state.at.violations == 0 && all().any(|act| !matches!(act.first(), Input::Request(..)));
+            after_fault.or_else(|| Some(spaced(&run.state.world.outlook(lang).filter(|_| has_outlook)?.sentence)))
+        };
         Report {
             step: act.step(),
             at: act.at(),
             last: (last.act().step(), last.act().at()),
             is_own: last.act().step() >= own_from,
-            title: title(act),
-            earlier: other.filter(|_| self.fault.is_none()).map(title),
-            later: other.filter(|_| self.fault.is_some()).map(title),
-            next_at,
-            ending: consequences
-                .is_empty()
-                .then(|| next.unwrap_or(last).ending(run, conclusion.is_none(), lang))
-                .flatten(),
-            conclusion,
+            is_suggested: false,
+            consequences: Vec::new(),
+            gauges: main.gauges(known, lang),
+            next_at: [main, last].into_iter().filter_map(|it| it.next_at(known)).min(),
+            ending: main.no_difference(known, lang).and(last.no_difference(known, lang)),
+            conclusion: AnyRun::of(run).and_then(conclude),
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
-            touched: [act].into_iter().chain(other).flat_map(|act| last.struck(act)).collect(),
-            flags: flags(all(), &consequences, lang),
-            consequences,
+            touched: struck.chain(main.affected(known)).chain(last.affected(known)).collect(),
+            flags: flags(all(), &[], lang),
         }
     }
-
-    /// The fault's consequences up to a time, and in the places that are left the weightiest of the last act.
-    fn consequences(&self, known: Micros, lang: Lang) -> Vec<Consequence> {
-        let main = self.fault.as_ref().unwrap_or(&self.last).consequences(known, lang);
-        let mut all: Vec<Consequence> = main.into_iter().map(|(_, told)| told).collect();
-        if self.fault.is_none() {
-            return all;
-        }
-        let mut more = self.last.consequences(known, lang);
-        // Under the fault's title, "without this act" would be read as "without the fault".
-        more.retain(|(_, new)| {
-            new.record.is_some() && all.iter().all(|told| !told.sentence.starts_with(&new.sentence))
-        });
-        while all.len() + more.len() > CONSEQUENCES_MAX
-            && let Some(least) = (0..more.len()).min_by_key(|place| more[*place].0)
-        {
-            more.remove(least);
-        }
-        // The request's event may be what breaks a property, and so goes before the fault's of the same time.
-        for (_, new) in more.into_iter().rev() {
-            let place = all.partition_point(|told| (told.at, told.record.is_some()) < (new.at, true));
-            all.insert(place, new);
-        }
-        all
-    }
-}
-
-/// The last sentence of an account. It replaces the `outlook` at the act, if the account would be too long with both, or
-/// would say one thing twice.
-fn conclude(
-    run: &AnyRun,
-    fault: Gesture,
-    outlook: Option<&str>,
-    told: &mut Vec<Consequence>,
-    lang: Lang,
-) -> Option<String> {
-    let place = told.iter().position(|it| Some(&*it.sentence) == outlook);
-    let is_outlook_last = place.is_some_and(|place| place + 1 == told.len());
-    let present = || Some(run.state.world.outlook(lang).filter(|_| is_outlook_last)?.sentence);
-    let words = conclusion(run, fault, lang).or_else(present)?;
-    let outlook = outlook.map(spaced);
-    if is_outlook_last && outlook == Some(spaced(&words)) {
-        return None;
-    }
-    let is_repeated = told.len() > 1 && outlook.is_some_and(|outlook| words.contains(&outlook));
-    if let Some(place) = place.filter(|_| is_repeated || told.len() == CONSEQUENCES_MAX) {
-        told.remove(place);
-    }
-    Some(words)
 }
 
 impl Report {
-    /// Consequences that a lesson has worded itself, of the reader's acts from `first` on. It has no title.
+    /// Consequences that a lesson has worded itself, of the reader's acts from `first` on.
     pub(crate) fn explained(run: &AnyRun, first: &Entry, consequences: Vec<Consequence>, lang: Lang) -> Self {
         let all = || acts(&run.branch().script.0).take_while(|act| act.step() >= first.step);
         Self {
             step: first.step,
             at: first.at,
+            is_suggested: true,
             touched: all().flat_map(Gesture::nodes).collect(),
             flags: flags(all(), &consequences, lang),
             consequences,

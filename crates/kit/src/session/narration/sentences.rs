@@ -1,15 +1,12 @@
-//! Events and differences as sentences.
+//! Events and gauges as sentences.
 
-use super::compare::Difference;
 use super::observed::invocation;
 use crate::scene::Pictogram;
-use crate::session::api::session::Session;
 use crate::session::lesson::declarations::Gauge;
 use crate::session::run::any_run::AnyRun;
-use crate::session::view::fault_labels::short;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::Plain;
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, LossReason, MessageFault, Micros, NodeId, RecordId};
+use engine::sim::{Input, LossReason, NodeId, RecordId};
 
 /// Says what happened in one run.
 #[derive(Copy, Clone)]
@@ -38,26 +35,33 @@ impl Voice<'_> {
         trace.capsule(id, self.lang).map(|capsule| capsule.line()).or_else(|| trace.says(id, self.lang))
     }
 
-    /// A note, the end of a message's way, or the end of a request.
+    /// A note, the end of a message's way, or the start or end of a request.
     pub fn event(self, id: RecordId) -> Option<String> {
         let (lang, record) = (self.lang, self.run.trace().head(id)?);
         let who = self.full_name(record.node?);
         Some(match record.what {
             Plain::Ended { from, to, lost, .. } => {
-                let (label, from, to) = (self.label(id)?, self.name(from), self.name(to));
-                let end = match lost.map(|(_, reason)| reason) {
-                    None => say!(lang, "arrives", "送达"),
-                    Some(LossReason::Cut) => say!(lang, "is lost at the cut", "在断开处丢失"),
-                    Some(LossReason::ReceiverDown) => {
-                        say!(lang, "is lost, because {to} is down", "丢失，因为 {to} 已宕机")
-                    }
-                    Some(_) => say!(lang, "is lost", "丢失"),
+                let is_copy = || {
+                    Some(matches!(
+                        self.run.trace().head(self.run.trace().head(record.cause?)?.cause?)?.what,
+                        Plain::Sent
+                    ))
                 };
+                let end = match lost {
+                    Some(_) => say!(lang, "is {}", "{}", self.loss(id, &[to])?),
+                    None if is_copy() == Some(true) => say!(lang, "arrives as a copy", "的副本送达"),
+                    None => say!(lang, "arrives", "送达"),
+                };
+                let (label, from, to) = (self.label(id)?, self.name(from), self.name(to));
                 say!(
                     lang,
                     "The message “{label}” from {from} to {to} {end}.",
                     "{from} 发给 {to} 的消息“{label}”{end}。"
                 )
+            }
+            Plain::Torn => say!(lang, "{who} crashes in the middle of a write.", "{who} 在写盘中途崩溃。"),
+            Plain::Invoked { .. } => {
+                say!(lang, "{who} begins the request “{}”.", "{who} 发起请求“{}”。", self.request(id)?)
             }
             Plain::Replied { .. } => {
                 let request = self.request(invocation(self.run.trace(), id)?)?;
@@ -85,51 +89,33 @@ impl Voice<'_> {
         })
     }
 
-    /// What becomes of the message that an act made or struck.
-    fn direct(self, act: &Input, id: RecordId) -> Option<String> {
-        let (lang, label, record) = (self.lang, self.label(id)?, self.run.trace().head(id)?);
-        let (from, to, is_lost) = match record.what {
-            Plain::Ended { from, to, lost, .. } => (from, to, lost.is_some()),
-            _ => (record.node?, self.run.trace().sent(id)?.1, false),
-        };
-        let (from, to) = (self.name(from), self.name(to));
-        Some(match (act, is_lost) {
-            (Input::Request(..), _) => self.sends(&record, &label, [&from, &to]),
-            (Input::Message(_, MessageFault::Drop), _) => say!(
-                lang,
-                "The message does not reach {to}, and nothing tells {from} that it was lost.",
-                "这条消息到不了 {to}，{from} 也不会得到丢失的通知。"
-            ),
-            (Input::Message(_, MessageFault::Duplicate), false) => {
-                say!(lang, "The copy of “{label}” reaches {to}.", "复制出的“{label}”送到了 {to}。")
+    /// How the message of a record was lost, or several like it to these receivers. It follows "is" or "are".
+    pub fn loss(self, id: RecordId, receivers: &[NodeId]) -> Option<String> {
+        let (lang, record, script) = (self.lang, self.run.trace().head(id)?, &self.run.branch().script);
+        let Plain::Ended { from, to, lost: Some((_, reason)), .. } = record.what else { return None };
+        let sent = self.run.trace().head(record.cause?)?;
+        let meanwhile = &script.0[script.count_before(sent.step)..script.count_before(record.step)];
+        let is_healed = meanwhile.iter().any(|entry| {
+            (entry.input == Input::HealAll || entry.input == Input::Heal(from, to))
+                && record.blame.and_then(|cut| self.run.trace().head(cut)).is_some_and(|cut| cut.step < entry.step)
+        });
+        Some(match (reason, receivers) {
+            (LossReason::Cut, _) if is_healed => {
+                say!(lang, "lost, having set out before the cut was healed", "在链路恢复前就已发出，仍然丢失")
             }
-            (Input::Message(..), false) => {
-                say!(lang, "“{label}” reaches {to} late.", "“{label}”迟到了，现在才送到 {to}。")
+            (LossReason::Cut, _) => say!(lang, "lost at the cut", "在断开处丢失"),
+            (LossReason::ReceiverDown, [to]) => {
+                say!(lang, "lost, because {} is down", "丢失，因为 {} 已宕机", self.name(*to))
             }
-            _ => return None,
+            (LossReason::ReceiverDown, _) => {
+                say!(lang, "lost, because their receivers are down", "丢失，因为接收方已宕机")
+            }
+            _ => say!(lang, "lost", "丢失"),
         })
     }
 
-    /// What a node sends in one step, from this record on. A liar may tell some nodes one thing and others another.
-    fn sends(self, first: &Head, label: &str, [from, to]: [&str; 2]) -> String {
-        let (lang, later) = (self.lang, self.run.trace().range(first.id.0, u32::MAX));
-        let step = later.take_while(|record| record.step == first.step);
-        let sent = step.filter(|record| matches!(record.what, Plain::Sent));
-        let labels: Vec<String> = sent.filter_map(|record| self.label(record.id)).collect();
-        let count = |label: &str| labels.iter().filter(|other| *other == label).count();
-        let whom = match count(label) {
-            0 | 1 => to.to_owned(),
-            count => say!(lang, "{count} nodes", "{count} 个节点"),
-        };
-        let other = labels.iter().find(|other| *other != label);
-        let more = other.map_or_else(String::new, |other| match count(other) {
-            1 => say!(lang, ", and “{other}” to one node", "，还向一个节点发出“{other}”"),
-            count => say!(lang, ", and “{other}” to {count} nodes", "，还向 {count} 个节点发出“{other}”"),
-        });
-        say!(lang, "{from} sends “{label}” to {whom}{more}.", "{from} 向 {whom} 发出“{label}”{more}。")
-    }
-
-    fn moved(self, place: usize, [before, with, without]: [u32; 3]) -> Option<String> {
+    /// How the gauge at this place has moved.
+    pub fn moved(self, place: usize, [before, with, without]: [u32; 3]) -> Option<String> {
         let (lang, past) = (self.lang, self.run.past(self.run.now, None));
         let Gauge { name, unit, noticeable, .. } = self.run.state.world.gauges(&past, lang).into_iter().nth(place)?;
         Some(
@@ -149,89 +135,12 @@ impl Voice<'_> {
         )
     }
 
-    fn request(self, invoked: RecordId) -> Option<String> {
+    pub fn request(self, invoked: RecordId) -> Option<String> {
         Some(self.run.trace().request(invoked, self.lang)?.0)
     }
 
-    fn reply(self, id: RecordId) -> Option<String> {
+    pub fn reply(self, id: RecordId) -> Option<String> {
         Some(self.run.trace().reply(id, self.lang)?.0)
-    }
-
-    /// A note of this run that the other lacks, or lacked in its first `span`.
-    fn missing(self, id: RecordId, span: Option<String>) -> Option<String> {
-        let lang = self.lang;
-        let event = self.event(id)?;
-        Some(match span {
-            None => say!(lang, "This would have happened, but has not: {event}", "本来会发生、现在却没有发生：{event}"),
-            Some(span) => say!(
-                lang,
-                "This would have happened, but did not in the first {span}: {event}",
-                "本来会发生、最初 {span} 内却没有发生：{event}"
-            ),
-        })
-    }
-
-    /// The same for the answer to a request.
-    fn unanswered(self, id: RecordId, has_crashed: bool, span: Option<String>) -> Option<String> {
-        let lang = self.lang;
-        let (who, request) = (self.full_name(self.run.trace().head(id)?.node?), self.request(id)?);
-        Some(match span {
-            _ if has_crashed => say!(
-                lang,
-                "{who} crashed before the answer to “{request}” came. Without this act, it would have one by now.",
-                "{who} 在“{request}”的答复到来之前崩溃了；没有这个操作，答复已经到了。"
-            ),
-            None => say!(
-                lang,
-                "{who} is still waiting for the answer to “{request}”. Without this act, it would have one by now.",
-                "{who} 还在等“{request}”的答复；没有这个操作，答复已经到了。"
-            ),
-            Some(span) => say!(
-                lang,
-                "In the first {span}, {who} got no answer to “{request}”, though it would have.",
-                "最初 {span} 内，{who} 没有等到“{request}”的答复，它本来能等到。"
-            ),
-        })
-    }
-
-    /// How this run differs from the one `without` the act. An absence that was `seen_for` only a while is told as past.
-    pub fn difference(
-        self,
-        without: Self,
-        act: &Input,
-        difference: Difference,
-        seen_for: Option<Micros>,
-    ) -> Option<String> {
-        let span = seen_for.map(|span| short(Micros::from_ms(span.as_ms())));
-        let lang = self.lang;
-        Some(match difference {
-            Difference::Direct(id) => self.direct(act, id).or_else(|| self.event(id))?,
-            Difference::Added(id) => self.event(id)?,
-            Difference::Missing(id) => without.missing(id, span)?,
-            Difference::Unanswered(id, has_crashed) => without.unanswered(id, has_crashed, span)?,
-            Difference::Changed(id, other) => {
-                let (event, usual) = (self.event(id)?, without.reply(other)?);
-                say!(lang, "{event} It would have ended with “{usual}”.", "{event}本来的结果是“{usual}”。")
-            }
-            Difference::Shifted(id, usual) => {
-                let (event, at) = (self.event(id)?, self.run.trace().head(id)?.at);
-                let off = short(Micros::from_ms((at.max(usual) - at.min(usual)).as_ms()));
-                match at > usual {
-                    true => {
-                        say!(lang, "{event} That is {off} later than it would have.", "{event}这比本来晚了 {off}。")
-                    }
-                    false => {
-                        say!(lang, "{event} That is {off} sooner than it would have.", "{event}这比本来早了 {off}。")
-                    }
-                }
-            }
-            Difference::Moved(place, values) => self.moved(place, values)?,
-            Difference::Broken(place, _) => {
-                let property = self.run.properties().into_iter().nth(place)?;
-                let name = property.name.get(lang);
-                say!(lang, "The property “{name}” is broken.", "性质“{name}”被违反。")
-            }
-        })
     }
 }
 

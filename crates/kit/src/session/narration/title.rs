@@ -11,7 +11,7 @@ use engine::sim::{
 };
 
 /// A longer list of nodes is given as their number.
-const NAMES_MAX: usize = 4;
+const NAMES_MAX: usize = 5;
 /// The record of a message's sending is looked for among so many.
 const RECORDS_MAX: usize = 50_000;
 
@@ -68,7 +68,7 @@ impl Voice<'_> {
         }
     }
 
-    fn list(self, nodes: &[NodeId]) -> String {
+    pub(super) fn list(self, nodes: &[NodeId]) -> String {
         let names: Vec<String> = nodes.iter().map(|id| self.name(*id)).collect();
         match names.split_last() {
             Some((last, [])) => last.clone(),
@@ -294,6 +294,7 @@ pub(super) fn flag(input: &Input, lang: Lang) -> &'static str {
     let (en, zh) = match input {
         Input::Node(_, NodeFault::Crash) => ("crash", "崩溃"),
         Input::Node(_, NodeFault::Pause) => ("pause", "暂停"),
+        Input::Node(_, NodeFault::Resume) => ("resume", "继续"),
         Input::Node(_, NodeFault::Restart | NodeFault::RestartWiped) => ("restart", "重启"),
         Input::Cut(..) | Input::Partition(_) => ("cut", "切断"),
         Input::Heal(..) | Input::HealAll => ("heal", "恢复"),

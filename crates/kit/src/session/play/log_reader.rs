@@ -43,6 +43,13 @@ impl LogReader {
     /// So many columns from the index `first`. Without one, they show where two logs conflict, or else the end.
     pub fn read(&mut self, run: &dyn Session, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let run = AnyRun::of(run)?;
+        let mut table = Self::present_entries(run, first, count, lang)?;
+        self.add_overwritten(run, &mut table, lang);
+        Some(table)
+    }
+
+    /// The same without the overwritten entries.
+    pub(super) fn present_entries(run: &AnyRun, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let read = |columns| run.state.world.log_rows(&run.params, columns, lang);
         let ends: Vec<u64> = read(0..0).iter().map(|row| row.last_index).collect();
         let last_start = (ends.iter().max()? + 1).saturating_sub(count).max(1);
@@ -58,9 +65,7 @@ impl LogReader {
         };
         let first = first.or_else(before_conflict).unwrap_or(last_start).min(last_start).max(1);
         let columns = first..first + count;
-        let mut table = LogTable { rows: read(columns.clone()), columns, last_start, overwritten: Vec::new() };
-        self.add_overwritten(run, &mut table, lang);
-        Some(table)
+        Some(LogTable { rows: read(columns.clone()), columns, last_start, overwritten: Vec::new() })
     }
 
     fn add_overwritten(&mut self, run: &AnyRun, table: &mut LogTable, lang: Lang) {

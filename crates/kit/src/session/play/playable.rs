@@ -4,11 +4,12 @@ use crate::board::{Card, Lanes, Trail};
 use crate::scene::{Chart, Stretch, decimal};
 use crate::session::api::session::Session;
 use crate::session::lesson::declarations::{StatedTask, TaskCondition};
+use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
 use engine::checks::Kind;
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{LinkSettings, MessageId, Micros, NodeId};
+use engine::sim::{LinkSettings, MessageId, Micros, NodeId, RecordId};
 
 /// These are no methods of [`Session`], so that each is loaded only with the part of the page that calls it.
 #[doc(hidden)]
@@ -35,6 +36,8 @@ pub trait Playable {
     fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings>;
     /// What went wrong although a property holds, because it concerns a node that counts as faulty.
     fn exception(&self, property: &str) -> Option<Text>;
+    /// The rank of the note that a record holds.
+    fn rank(&self, note: RecordId) -> Option<Rank>;
 }
 
 impl Playable for dyn Session + '_ {
@@ -69,6 +72,11 @@ impl Playable for dyn Session + '_ {
 
     fn exception(&self, property: &str) -> Option<Text> {
         AnyRun::of(self)?.exception(property)
+    }
+
+    fn rank(&self, note: RecordId) -> Option<Rank> {
+        let run = AnyRun::of(self)?;
+        Some(run.state.world.note_row(run.trace(), note, Lang::En)?.rank)
     }
 
     fn fork(&self) -> Option<Box<dyn Session>> {

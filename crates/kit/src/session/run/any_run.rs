@@ -4,7 +4,7 @@ use super::checkpoints::Checkpoints;
 use super::link::Shared;
 use super::replay::Replay;
 use super::span_cache::SpanCache;
-use crate::scene::Zone;
+use crate::scene::{NodeTable, Zone};
 use crate::session::api::limits::{LinkError, STEPS_MAX, WORK_STRIDE};
 use crate::session::api::views::{Answer, TaskView, TimelineMark};
 use crate::session::lesson::declarations::{About, Backdrop, MarkKind, Place, ReadStatedTask, Role, Without};
@@ -63,6 +63,7 @@ pub(super) struct Facts {
     pub stated_task: Option<ReadStatedTask>,
     pub is_newer_act: Option<fn(&Input) -> bool>,
     pub zones: fn(&Params, Lang) -> Vec<Zone>,
+    pub table: fn(&Params) -> Option<&'static NodeTable>,
     pub without: &'static [Without],
     /// The tasks, none of them solved.
     pub tasks: Vec<TaskView>,
@@ -175,6 +176,10 @@ impl AnyRun {
 
     pub(crate) fn stated_task_reader(&self) -> Option<ReadStatedTask> {
         self.facts.stated_task
+    }
+
+    pub(crate) fn table(&self) -> Option<&'static NodeTable> {
+        (self.facts.table)(&self.params)
     }
 
     pub(crate) fn has_rows(&self) -> bool {

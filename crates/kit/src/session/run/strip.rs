@@ -173,11 +173,12 @@ impl AnyRun {
         let inputs: Vec<Head> = self.changes().filter(|record| matches!(record.what, Plain::Input(_))).collect();
         for (lane, id) in nodes.iter().enumerate().filter(|_| !inputs.is_empty()) {
             let peers = world.ids().filter(|other| other != id && world.is_linked(*id.min(other), *id.max(other)));
-            let mut peers: Vec<(NodeId, bool)> = peers.map(|peer| (peer, false)).collect();
+            let mut peers = Vec::from_iter(peers);
             // A server that has lost only its clients is still one of its cluster.
-            if peers.iter().any(|(peer, _)| world.is_server(*peer)) {
-                peers.retain(|(peer, _)| world.is_server(*peer));
+            if peers.iter().any(|peer| world.is_server(*peer)) {
+                peers.retain(|peer| world.is_server(*peer));
             }
+            let mut is_cut = vec![false; world.node_count().into()];
             for record in &inputs {
                 match record.what {
                     Plain::Input(Input::Node(_, fault @ (NodeFault::Pause | NodeFault::Resume | NodeFault::Crash)))
@@ -187,14 +188,15 @@ impl AnyRun {
                         self.switch(&mut bands, (lane, BandKind::Paused), record.at, words);
                     }
                     Plain::Input(input @ (Input::Cut(..) | Input::Heal(..) | Input::HealAll | Input::Partition(_))) => {
-                        for (peer, is_cut) in &mut peers {
-                            *is_cut = cuts(input, *id, *peer, &|id| world.is_server(id)).unwrap_or(*is_cut);
+                        for (other, is_cut) in world.ids().zip(&mut is_cut) {
+                            *is_cut = cuts(input, *id, other, &|id| world.is_server(id)).unwrap_or(*is_cut);
                         }
-                        let (cut, all) = (peers.iter().filter(|it| it.1).count(), peers.len());
+                        let (cut, all) = (peers.iter().filter(|it| is_cut[it.index()]).count(), peers.len());
+                        let count = is_cut.iter().filter(|it| **it).count();
                         let words = (2 * cut > all).then(|| match peers[..] {
-                            [(only, _)] => say!(lang, "cut off from {}", "与 {} 隔开", self.lane_name(only, lang)),
+                            [only] => say!(lang, "cut off from {}", "与 {} 隔开", self.lane_name(only, lang)),
                             _ if cut == all => say!(lang, "cut off", "被隔离"),
-                            _ => say!(lang, "cut off from {cut} of {all}", "与 {all} 个中的 {cut} 个隔开"),
+                            _ => say!(lang, "cut off from {count} nodes", "与 {count} 个节点隔开"),
                         });
                         let place = (lane, BandKind::CutOff);
                         self.switch(&mut bands, place, record.at, words.as_deref());

@@ -95,6 +95,7 @@ impl<L: Taught> Run<L> {
             stated_task: L::STATED_TASK,
             is_newer_act: L::IS_NEWER_ACT,
             zones: L::zones,
+            table: L::table,
             without: L::WITHOUT,
             tasks,
         };

@@ -86,6 +86,7 @@ impl AnyRun {
             stepped_at: self.state.at.now,
             delayed: Vec::new(),
             lamps: world.lamps(lang),
+            discs: Vec::new(),
             sites: world.sites(lang),
             zones,
             partition,
@@ -94,6 +95,7 @@ impl AnyRun {
             card,
             scene,
             is_beside_logs: false,
+            has_list: false,
             is_catching: false,
             is_opening: false,
         }

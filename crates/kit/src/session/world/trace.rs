@@ -17,7 +17,7 @@ use xxhash_rust::xxh64::Xxh64;
 /// What a message is in its protocol, whatever it carries and however it is drawn.
 #[derive(PartialEq)]
 pub(crate) struct MessageType {
-    variant: u64,
+    pub variant: u64,
     /// One variant can serve several purposes, as Raft's AppendEntries does.
     purpose: Option<(MessageKind, Exchange, &'static str)>,
 }

@@ -30,7 +30,11 @@ pub fn Tray(Props { acting, chosen, on_choose }: &Props) -> Html {
     let (strings, lang) = (acting.strings(), acting.lang);
     let flying = || acting.staging.scene.messages.iter().filter(|message| message.lost.is_none());
     // A phone shows one list at a time.
-    let tab = use_state(|| if acting.run.0.borrow().requests().is_empty() { "nodes" } else { "requests" });
+    let tab = use_state(|| match chosen {
+        TrayChoice::Messages(..) => "messages",
+        _ if acting.run.0.borrow().requests().is_empty() => "nodes",
+        _ => "requests",
+    });
     // Decided once, since labels change with the run.
     let first = *use_memo((), |()| lists::named_by_task(acting));
     let (on_click, on_choose) = use_focus(chosen.clone(), on_choose);
@@ -67,7 +71,7 @@ pub fn Tray(Props { acting, chosen, on_choose }: &Props) -> Html {
 /// `on_choose`. A choice that ends by itself, when its message arrives, moves no focus.
 #[hook]
 fn use_focus(chosen: TrayChoice, on_choose: &Callback<TrayChoice>) -> (Callback<MouseEvent>, Callback<TrayChoice>) {
-    let last_pressed = use_mut_ref(|| TrayChoice::Network);
+    let last_pressed = use_mut_ref(|| chosen.clone());
     let to_update = last_pressed.clone();
     let on_choose = on_choose.reform(move |chosen: TrayChoice| {
         to_update.replace(chosen.clone());

@@ -1,0 +1,289 @@
+//! The account of a run: a chapter for each fault or repair, and below it all that happened until the next.
+
+use super::act::{Gesture, acts, continues};
+use super::folding::{self, Event, Fold, Kind, Topic};
+use super::lines::Line;
+use super::observed::kind_of;
+use super::report::Consequence;
+use super::sentences::{Voice, spaced};
+use crate::session::api::session::Session;
+use crate::session::lesson::params::Params;
+use crate::session::lesson::rows::Rank;
+use crate::session::run::any_run::AnyRun;
+use crate::session::script::Entry;
+use crate::session::world::trace::{Head, Plain};
+use engine::checks::Verdict;
+use engine::i18n::Lang;
+use engine::sim::{Input, MessageFault, Micros, NodeId};
+use std::rc::Rc;
+use xxhash_rust::xxh64::xxh64;
+
+/// So many nodes are a crowd, whose events are folded as under load.
+const CROWD: u16 = 16;
+
+/// A fault or a repair, and what happened after it. A request that comes before any of those has a chapter too.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Chapter {
+    /// "You crashed S1".
+    pub title: String,
+    /// Whether its act is a fault.
+    pub is_fault: bool,
+    /// The step of its act.
+    pub step: u32,
+    /// The time of its act.
+    pub at: Micros,
+    /// A playground's own sentences on its events.
+    pub summary: Vec<String>,
+    /// Its lines, in the order of their first events.
+    pub lines: Vec<Rc<Line>>,
+}
+
+/// A chapter before it is put into words.
+struct Draft {
+    act: Vec<Entry>,
+    struck: Option<NodeId>,
+    folds: Vec<Fold>,
+    /// Its words when they were last asked for, and whether it has changed since.
+    worded: Option<Rc<Chapter>>,
+    has_changed: bool,
+}
+
+/// A request of the script. Its client may queue it, and so begin it later.
+struct OwnRequest {
+    step: u32,
+    client: NodeId,
+    words: Option<String>,
+    /// The step at which the client began it, and the number that it got.
+    begun: Option<(u32, u64)>,
+}
+
+/// What an account is of, besides the script.
+#[derive(PartialEq)]
+struct Subject {
+    lesson: &'static str,
+    params: Params,
+    seed: u64,
+    first_step: u32,
+    own_from: u32,
+    lang: Lang,
+}
+
+/// Follows a run. It reads each record once, and words only the lines that have changed.
+#[derive(Default)]
+pub struct Account {
+    subject: Option<Subject>,
+    /// How many steps have been read, and their inputs.
+    steps: u32,
+    script: Vec<Entry>,
+    drafts: Vec<Draft>,
+    requests: Vec<OwnRequest>,
+    /// A playground's sentences, each with the step of its event.
+    summary: Vec<(u32, String)>,
+}
+
+impl Account {
+    /// Catches up with a run, which may have been rewound or replaced. No act before `first_step` is told, and those
+    /// from the step `own_from` on are the reader's.
+    pub fn read(&mut self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) {
+        let Some(run) = AnyRun::of(run) else { return };
+        let (lesson, params, seed) = (run.about().id, run.params.clone(), run.seed);
+        let subject = Some(Subject { lesson, params, seed, first_step, own_from, lang });
+        if self.subject != subject {
+            *self = Self { subject, ..Self::default() };
+        }
+        let (here, whole) = (&run.state.at, &run.branch().script);
+        let script = &whole.0[..whole.count_before(here.steps)];
+        let common = script.iter().zip(&self.script).take_while(|(new, old)| new == old).count();
+        let differing = script.get(common).into_iter().chain(self.script.get(common));
+        self.truncate(differing.map(|entry| entry.step).fold(here.steps, u32::min));
+        self.script.truncate(common);
+        self.script.extend_from_slice(&script[common..]);
+
+        let first_act = acts(&script[whole.count_before(first_step).min(script.len())..]).last();
+        let from_step = first_act.map_or(here.steps, Gesture::step).max(self.steps);
+        let unread = run.trace().range(0, here.records).rev().take_while(|record| record.step >= from_step).count();
+        let properties = if here.violations > 0 && unread > 0 { run.properties() } else { Vec::new() };
+        for record in run.trace().range(here.records - unread as u32, here.records) {
+            self.take_in(run, &record);
+            for (index, property) in properties.iter().enumerate() {
+                if matches!(&property.verdict, Verdict::Violated(mark, _) if mark.record == record.id) {
+                    self.add(
+                        run,
+                        &record,
+                        Topic { kind: Kind::Violation(index), name: String::new(), is_major: true },
+                        "",
+                    );
+                }
+            }
+        }
+        self.steps = here.steps;
+    }
+
+    /// Puts a playground's sentences at the heads of their chapters. They stay when the reader goes on alone.
+    pub fn summarise(&mut self, run: &dyn Session, sentences: &[Consequence]) {
+        let step = |it: &Consequence| Some(AnyRun::of(run)?.trace().head(it.record?)?.step);
+        self.summary = sentences.iter().filter_map(|it| Some((step(it)?, it.sentence.clone()))).collect();
+        for draft in &mut self.drafts {
+            draft.has_changed = true;
+        }
+    }
+
+    /// The chapters of the run that was read last.
+    pub fn chapters(&mut self, run: &dyn Session) -> Vec<Rc<Chapter>> {
+        let (Some(run), Some(subject)) = (AnyRun::of(run), &self.subject) else { return Vec::new() };
+        let mut end = self.steps;
+        for draft in self.drafts.iter_mut().rev() {
+            let steps = draft.act[0].step..end;
+            end = steps.start;
+            if core::mem::take(&mut draft.has_changed) {
+                let summary = self.summary.iter().filter(|(step, _)| steps.contains(step));
+                let summary = summary.map(|(_, sentence)| sentence.clone()).collect();
+                draft.worded = Some(Rc::new(draft.word(Voice { run, lang: subject.lang }, subject.own_from, summary)));
+            }
+        }
+        self.drafts.iter().filter_map(|draft| draft.worded.clone()).collect()
+    }
+
+    /// Forgets all from this step on.
+    fn truncate(&mut self, step: u32) {
+        self.summary.retain(|(at_step, _)| *at_step < step.min(self.steps));
+        if step >= self.steps {
+            return;
+        }
+        self.steps = step;
+        self.drafts.retain(|draft| draft.act[0].step < step);
+        if let Some(draft) = self.drafts.last_mut() {
+            draft.act.retain(|entry| entry.step < step);
+            draft.folds.retain_mut(|fold| fold.truncate(step));
+            (draft.worded, draft.has_changed) = (None, true);
+        }
+        self.requests.retain(|request| request.step < step);
+        for request in &mut self.requests {
+            request.begun.take_if(|(begun, _)| *begun >= step);
+        }
+    }
+
+    fn take_in(&mut self, run: &AnyRun, record: &Head) -> Option<()> {
+        let (trace, english) = (run.trace(), Voice { run, lang: Lang::En });
+        let topic = |kind| Topic { kind, name: String::new(), is_major: false };
+        let (topic, words) = match record.what {
+            Plain::Input(input) => self.take_input(run, record, input).then(|| (topic(Kind::OwnRequest), None))?,
+            Plain::Invoked { client, op } => {
+                let words = english.request(record.id);
+                let mut waiting = self.requests.iter_mut().filter(|it| it.client == client && it.begun.is_none());
+                let own = waiting.find(|it| it.step == record.step || it.words == words);
+                let is_told = own.as_ref().is_some_and(|own| own.words == words);
+                if let Some(own) = own {
+                    own.begun = Some((record.step, op));
+                }
+                (!is_told).then(|| (topic(Kind::Request), words))?
+            }
+            Plain::Replied { client, op, .. } => {
+                let is_it = |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
+                let (is_own, words) = (self.requests.iter().any(is_it), english.reply(record.id));
+                let name = kind_of(words.as_deref().unwrap_or_default());
+                (Topic { kind: if is_own { Kind::Single } else { Kind::End }, name, is_major: is_own }, words)
+            }
+            Plain::Ended { lost: Some(_), .. } => {
+                let (variant, letters) = (trace.message_type(record.id)?.variant, trace.glyph(record.id)?.letters);
+                let name = format!("{variant} {} {}", kind_of(letters), english.loss(record.id, &[])?);
+                (Topic { name, ..topic(Kind::Loss) }, english.label(record.id))
+            }
+            Plain::Ended { .. } => self.was_struck(run, record)?.then(|| (topic(Kind::Single), None))?,
+            Plain::Torn => (Topic { is_major: true, ..topic(Kind::Single) }, None),
+            Plain::Sent => return None,
+            Plain::Other => {
+                let row = run.state.world.note_row(trace, record.id, Lang::En).filter(|row| row.rank > Rank::Detail)?;
+                let name = trace.note(record.id).map(|note| note.kind()).unwrap_or_default();
+                let kind = Kind::Note { has_plural: row.repeated.is_some() };
+                (Topic { kind, name, is_major: row.rank == Rank::Major }, Some(row.words))
+            }
+        };
+        self.add(run, record, topic, &words.unwrap_or_default());
+        Some(())
+    }
+
+    /// Begins a chapter for an input, or adds it to the last chapter's act. Returns whether it needs a line instead.
+    fn take_input(&mut self, run: &AnyRun, record: &Head, input: &Input) -> bool {
+        let entry = Entry { step: record.step, at: record.at, input: input.clone() };
+        if let Input::Request(client, request) = input {
+            if run.branch().script.at_step(record.step).is_none() {
+                return false;
+            }
+            let words = run.state.world.request(request, Lang::En);
+            self.requests.push(OwnRequest { step: record.step, client: *client, words, begun: None });
+            if !self.drafts.is_empty() {
+                return true;
+            }
+        }
+        match self.drafts.last_mut() {
+            _ if acts(core::slice::from_ref(&entry)).next().is_none() => {}
+            Some(draft) if draft.act.last().is_some_and(|last| continues(last, &entry)) => {
+                draft.act.push(entry);
+                draft.has_changed = true;
+            }
+            _ => self.drafts.push(Draft {
+                act: vec![entry],
+                struck: record.node,
+                folds: Vec::new(),
+                worded: None,
+                has_changed: true,
+            }),
+        }
+        false
+    }
+
+    /// Whether the message that arrives was delayed, released or made as a copy by an act.
+    fn was_struck(&self, run: &AnyRun, arrival: &Head) -> Option<bool> {
+        let sent = run.trace().head(arrival.cause?)?;
+        let (message, _) = run.trace().sent(sent.id)?;
+        let mut since = self.script[self.script.partition_point(|entry| entry.step < sent.step)..]
+            .iter()
+            .take_while(|it| it.step <= arrival.step);
+        Some(since.any(|entry| match entry.input {
+            Input::Message(_, MessageFault::Duplicate) => entry.step == sent.step,
+            Input::Message(struck, _) => struck == message,
+            _ => false,
+        }))
+    }
+
+    fn add(&mut self, run: &AnyRun, record: &Head, topic: Topic, words: &str) {
+        let Some(draft) = self.drafts.last_mut() else { return };
+        let (node, receiver) = match record.what {
+            Plain::Ended { from, to, .. } => (Some(from), Some(to)),
+            _ => (record.node, None),
+        };
+        let prompted_by = record.cause.and_then(|cause| match run.trace().head(cause)?.what {
+            Plain::Ended { from, .. } => Some(from),
+            _ => None,
+        });
+        let words = xxh64(words.as_bytes(), 0);
+        let event = Event { record: record.id, step: record.step, at: record.at, node, receiver, prompted_by, words };
+        folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= CROWD);
+        draft.has_changed = true;
+    }
+}
+
+impl Draft {
+    fn word(&self, voice: Voice, own_from: u32, summary: Vec<String>) -> Chapter {
+        let act = Gesture(&self.act);
+        let author = match voice.run.branch().script.at_step(act.step()) {
+            Some(_) => act.author(own_from, voice.lang),
+            None => voice.lang.pick("A schedule ", "定时操作"),
+        };
+        let lines = self.folds.iter().enumerate().map(|(place, fold)| {
+            let known = self.worded.as_ref().and_then(|chapter| chapter.lines.get(place));
+            let known = known.filter(|line| line.records.len() == fold.events.len());
+            known.cloned().unwrap_or_else(|| Rc::new(voice.line(fold, own_from)))
+        });
+        Chapter {
+            title: spaced(&(author.to_owned() + &voice.title(act, self.struck))),
+            is_fault: act.first().is_fault(),
+            step: act.step(),
+            at: act.at(),
+            summary,
+            lines: lines.collect(),
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! The sentence of each line of an account.
+
+use super::act::Gesture;
+use super::folding::{Fold, Kind};
+use super::sentences::{Voice, spaced};
+use crate::session::api::session::Session;
+use crate::session::world::trace::Plain;
+use engine::i18n::say;
+use engine::sim::{LossReason, Micros, NodeId, RecordId};
+
+/// One event, or several that one sentence covers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Line {
+    /// What happened.
+    pub sentence: String,
+    /// Whether it is a turn or an outcome.
+    pub is_major: bool,
+    /// Its events, in order.
+    pub records: Vec<RecordId>,
+    /// The time of the first.
+    pub at: Micros,
+    /// The step of the last, or of the first loss, since losses go on beside all later lines.
+    pub step: u32,
+    /// The nodes at which they happened, or between which.
+    pub nodes: Vec<NodeId>,
+}
+
+impl Voice<'_> {
+    /// The acts from the step `own_from` on are the reader's.
+    pub(super) fn line(self, fold: &Fold, own_from: u32) -> Line {
+        let last = fold.last();
+        // The start of a request may be too far back to be found.
+        let as_event = || self.run.why(last.record, self.lang).pop().map(|row| row.words);
+        Line {
+            sentence: spaced(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
+            is_major: fold.topic.is_major,
+            records: fold.events.iter().map(|event| event.record).collect(),
+            at: fold.events[0].at,
+            step: if fold.topic.kind == Kind::Loss { fold.events[0].step } else { last.step },
+            nodes: [&fold.nodes[..], &fold.receivers].concat(),
+        }
+    }
+
+    fn sentence(self, fold: &Fold, own_from: u32) -> Option<String> {
+        let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
+        let who = self.list(&fold.nodes);
+        Some(match fold.topic.kind {
+            Kind::OwnRequest => {
+                let act = Gesture(core::slice::from_ref(self.run.branch().script.at_step(last.step)?));
+                say!(lang, "{}{}.", "{}{}。", act.author(own_from, lang), self.title(act, last.node))
+            }
+            Kind::Violation(index) => {
+                let property = self.run.properties().into_iter().nth(index)?;
+                say!(lang, "The property “{}” is broken.", "性质“{}”被违反。", property.name.get(lang))
+            }
+            Kind::Request if count > 1 => {
+                let request = self.request(last.record)?;
+                say!(
+                    lang,
+                    "{count} requests begin at {who}; the last is “{request}”.",
+                    "{who} 发起 {count} 个请求，最后一个是“{request}”。"
+                )
+            }
+            Kind::End if count > 1 => match self.reply(last.record) {
+                None => say!(lang, "{count} requests of {who} are given up.", "{who} 放弃了 {count} 个请求。"),
+                Some(reply) if fold.is_uniform => {
+                    say!(
+                        lang,
+                        "{count} requests of {who} end with “{reply}”.",
+                        "{who} 的 {count} 个请求以“{reply}”结束。"
+                    )
+                }
+                Some(reply) => say!(
+                    lang,
+                    "{count} requests of {who} end, the last with “{reply}”.",
+                    "{who} 的 {count} 个请求结束，最后一个的答复是“{reply}”。"
+                ),
+            },
+            Kind::Loss if count > 1 => self.losses(fold)?,
+            Kind::Note { .. } if count > 1 => self.notes(fold)?,
+            _ => self.event(last.record)?,
+        })
+    }
+
+    fn losses(self, fold: &Fold) -> Option<String> {
+        let (lang, trace, first) = (self.lang, self.run.trace(), fold.events[0].record);
+        let Plain::Ended { lost: Some((_, reason)), .. } = trace.head(first)?.what else { return None };
+        let (label, from, to) = (self.label(first)?, self.list(&fold.nodes), self.list(&fold.receivers));
+        let like = if fold.is_uniform { "" } else { lang.pick("like ", "之类的") };
+        let (count, lost) = (fold.events.len(), self.loss(first, &fold.receivers)?);
+        // Both lists together would suggest a cut between each sender and each receiver.
+        if reason == LossReason::Cut && fold.nodes.len() > 1 && fold.receivers.len() > 1 {
+            return Some(say!(
+                lang,
+                "{count} messages {like}“{label}” from {from} are {lost}.",
+                "{from} 发出的 {count} 条“{label}”{like}消息{lost}。"
+            ));
+        }
+        Some(say!(
+            lang,
+            "{count} messages {like}“{label}” from {from} to {to} are {lost}.",
+            "{from} 发给 {to} 的 {count} 条“{label}”{like}消息{lost}。"
+        ))
+    }
+
+    fn notes(self, fold: &Fold) -> Option<String> {
+        let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
+        let row = self.run.state.world.note_row(self.run.trace(), last.record, lang)?;
+        let (words, name, all) = (row.words, self.full_name(last.node?), self.list(&fold.nodes));
+        let is_exact = fold.is_uniform && self.run.has_rows();
+        Some(match (fold.nodes.len(), row.repeated) {
+            (1, Some(words)) if count == 2 && words.contains("# times") => {
+                format!("{name} {}.", words.replace("# times", "twice"))
+            }
+            (1, Some(words)) => say!(lang, "{name} {}.", "{name} {}。", words.replace('#', &count.to_string())),
+            (1, None) if is_exact => say!(lang, "{name} {words} ({count} times).", "{name} {words}（共 {count} 次）。"),
+            (nodes, _) if is_exact && nodes == count => say!(lang, "Each of {all} {words}.", "{all} 各自 {words}。"),
+            _ if is_exact => {
+                say!(lang, "Each of {all} {words} ({count} times in all).", "{all} 各自 {words}（共 {count} 次）。")
+            }
+            _ => say!(
+                lang,
+                "{} That is the last of {count} such events.",
+                "{}同类事件共 {count} 次，这是最后一次。",
+                self.event(last.record)?
+            ),
+        })
+    }
+}

@@ -1,0 +1,116 @@
+//! The list of the messages in flight, at the foot of the stage. Its height is fixed, and a button shows all of it.
+
+use crate::i18n::{Lang, fill};
+use crate::scene::{Point, Shape, width};
+use crate::strings::PlayStrings;
+use crate::ui::browser::animation::is_phone;
+use crate::ui::browser::focus::is_on_page;
+use crate::ui::browser::size::Watch;
+use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::player::Command;
+use kit::session::FlightRow;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// These are as in `foot.css`, in letter heights: the height of a line, and the width of a row without its words.
+const LINE_EM: f64 = 1.85;
+const ROW_PADDING_EM: f64 = 3.0;
+/// The width of the button for the other rows.
+const MORE_EM: f64 = 3.4;
+/// More rows than this would cover too much, and are shown only on request.
+const UNFOLDED_MAX: usize = 8;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub rows: Rc<[FlightRow]>,
+    pub has_periodic: bool,
+    /// Whether rows without room are shown unasked, over what is below the list.
+    pub unfolds: bool,
+    /// An audience sees one line, in larger letters.
+    pub is_far: bool,
+    pub lang: Lang,
+    pub on: Callback<Command>,
+}
+
+#[component]
+pub fn InFlight(props: &Props) -> Html {
+    let strings = PlayStrings::of(props.lang);
+    let (element, size, wish) = (use_node_ref(), use_state_eq(Point::default), use_state_eq(|| None));
+    let set_wish = wish.setter();
+    use_effect_with(props.unfolds, move |_| set_wish.set(None));
+    let set_size = size.setter();
+    use_effect_with(element.clone(), move |element| {
+        let watch = element.cast().and_then(|it| Watch::new(it, Callback::from(move |size| set_size.set(size))));
+        move || drop(watch)
+    });
+    let lines = if props.is_far || !is_phone() { 1 } else { 2 };
+    let room_em = size.x / size.y.max(1.0) * f64::from(lines) * LINE_EM;
+    let (fitting, is_cut) = fit(&props.rows, room_em, lines);
+    let hidden: usize = props.rows[fitting..].iter().map(|row| row.messages.len()).sum();
+    let is_open =
+        wish.unwrap_or(props.unfolds && size.x > 0.0 && (hidden > 0 || is_cut) && props.rows.len() <= UNFOLDED_MAX);
+    let shown = if is_open { &props.rows[..] } else { &props.rows[..fitting] };
+
+    // A row goes when its messages arrive, and would take the keyboard's focus with it.
+    let on = props.on.clone();
+    let onfocusin = move |_| {
+        if is_on_page(".in-flight__row:focus-visible") {
+            on.emit(Command::Play(PlayAct::Wait));
+        }
+    };
+    let face = if is_open {
+        "−".to_owned()
+    } else if hidden > 0 {
+        format!("+{hidden}")
+    } else {
+        "…".to_owned()
+    };
+    html! {
+        <div ref={element} class="in-flight" role="group" aria-label={strings.in_flight} translate="no" {onfocusin}>
+            <div class={classes!("in-flight__rows", is_open.then_some("in-flight__rows--all"))}>
+                <>{ for shown.iter().map(|it| row(it, &props.on)) }</>
+                if props.rows.is_empty() { <p>{ if props.has_periodic { strings.only_periodic } else { strings.none_in_flight } }</p> }
+            </div>
+            if hidden > 0 || is_cut || is_open {
+                <button type="button" class="in-flight__more" data-role="all-in-flight" aria-expanded={is_open.to_string()}
+                    aria-label={fill(strings.all_in_flight, &[&face])} onclick={move |_| wish.set(Some(!is_open))}>{ face }</button>
+            }
+        </div>
+    }
+}
+
+/// How many rows fit into so many lines of this width, and whether one of those is wider than its line.
+fn fit(rows: &[FlightRow], room_em: f64, lines: u8) -> (usize, bool) {
+    let room_em = room_em - MORE_EM;
+    let (mut line, mut used_em, mut is_cut) = (1, 0.0, false);
+    for (count, row) in rows.iter().enumerate() {
+        let row_em = width(&row.label, 1.0) + width(&row.routes, 1.0) + ROW_PADDING_EM;
+        if count > 0 && used_em + row_em > room_em {
+            (line, used_em) = (line + 1, 0.0);
+        }
+        if line > lines {
+            return (count, is_cut);
+        }
+        used_em += row_em;
+        is_cut |= row_em > room_em + MORE_EM;
+    }
+    (rows.len(), is_cut)
+}
+
+fn row(row: &FlightRow, on: &Callback<Command>) -> Html {
+    let shape = match row.glyph.shape {
+        Shape::Pill => "message--pill",
+        Shape::Circle => "token--round",
+        Shape::Square => "token--square",
+        Shape::Hexagon => "token--hexagon",
+        Shape::Diamond | Shape::Triangle => "token--diamond",
+    };
+    let class =
+        classes!("token", shape, format!("tint-{}", row.glyph.tint.0), row.is_answer.then_some("token--answer"));
+    let press = Command::PressRow(row.messages.clone(), format!("{} · {}", row.label, row.routes));
+    html! {
+        <button type="button" class="in-flight__row" data-role="in-flight" onclick={on.reform(move |_| press.clone())}>
+            <b {class}><span>{ &row.label }</span></b>{ " " }<span>{ &row.routes }</span>
+        </button>
+    }
+}
