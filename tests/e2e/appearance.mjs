@@ -158,7 +158,7 @@ export default {
       const framed = await visits.visit({ path: source.slice(source.indexOf('#')), width, height });
       const { page } = framed;
       assert.equal((await framed.status()).digest, (await lesson.status()).digest);
-      assert.equal(await page.locator('button:not(.tools *)').count(), 2);
+      assert.equal(await page.locator('button:not(.tools *, .in-flight *)').count(), 2);
       assert.ok((await smallest(page)) >= letters_px, `${await smallest(page)} px in ${width}`);
       await framed.thing('node-0').press('Enter');
       const menu = await page.locator('.menu').boundingBox();

@@ -67,7 +67,7 @@ fn paxos() {
         ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors"),
         ("heal all", "", 3_000, "P1 gave up ballot 1.1 because too few answered in time. Its ballot"),
         ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1; request P2 propose 2", "", 500, "for value 2"),
-        ("heal all", "", 3_000, "had already chosen value 2. P1 therefore had to adopt it"),
+        ("heal all", "", 3_000, "had already chosen value 2, since 3 votes are enough. P1 therefore had to adopt it"),
     ]);
 }
 
@@ -84,7 +84,7 @@ fn raft() {
         ("partition S3 | S1,S2,S4,S5,C1", "", 1_000, "S1 leads and reaches 4 of 5"),
         ("heal all", "", 1_000, "While cut off, S3 raised its term"),
         ("partition S1,S2,C1 | S3,S4,S5; request C1 put x 2", "", 1_000, "reaches no running client"),
-        ("heal all", "", 2_000, "never committed, so it was replaced. The write took effect because C1 sent it again"),
+        ("heal all", "", 2_000, "never committed, which takes a majority, so a new leader replaced it. The write took effect because C1 sent it again"),
         ("partition S1,S2,C1 | S3,S4,S5; request C1 get x", "", 1_000, "reaches no running client"),
         ("heal all", "", 2_000, "never committed, so it was replaced by the one that the leader"),
     ]);

@@ -339,7 +339,8 @@ async fn messages_are_where_the_run_has_them_whichever_way_time_goes() {
     for key in steps {
         press(&body(), key).await;
         let run = page.run.borrow();
-        let staging = run.staging(Micros::ZERO, None, Lang::En);
+        let mut staging = run.staging(Micros::ZERO, None, Lang::En);
+        staging.has_list = true;
         let in_flight = staging.scene.messages.len();
         layout.update(&staging, STAGE);
         let showing = Showing { now: run.status().now, resting: true, lang: Lang::En, name_of: &|_| None };

@@ -37,10 +37,11 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
                 let won = first.filter(|it| it.decree == last.decree && it.ballot.proposer != ballot.proposer)?.ballot;
                 let winner = name(paxos, NodeId(won.proposer.checked_sub(1)?));
                 let (who, value) = (name(paxos, id), value_words(last.decree, lang));
+                let need = quorums(paxos).1;
                 return Some(say!(
                     lang,
-                    "{winner}'s ballot {won} had already chosen {value}. {who} therefore had to adopt it in ballot {ballot}.",
-                    "{winner} 的提案 {won} 已经选定了{value}，所以 {who} 的提案 {ballot} 只能沿用这个值。"
+                    "{winner}'s ballot {won} had already chosen {value}, since {need} votes are enough. {who} therefore had to adopt it in ballot {ballot}.",
+                    "{winner} 的提案 {won} 已经选定了{value}（{need} 票就够），所以 {who} 的提案 {ballot} 只能沿用这个值。"
                 ));
             }
             _ => {}

@@ -97,8 +97,8 @@ fn replaced(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<S
             let client = client.0 - world.protocol().servers + 1;
             return Some(say!(
                 lang,
-                "S{id}'s copy of the write was never committed, so it was replaced. The write took effect because C{client} sent it again.",
-                "S{id} 保存的那条写入从未提交，所以被覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
+                "S{id}'s copy of the write was never committed, which takes a majority, so a new leader replaced it. The write took effect because C{client} sent it again.",
+                "S{id} 保存的那条写入从未提交（提交需要多数派），所以被新领导者覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
             ));
         }
         words = Some(say!(
