@@ -20,6 +20,7 @@ pub struct Tested {
     files: Files,
     /// `None` if it declares nothing, as the lessons of release 0.1.1 do.
     lacks: Option<&'static [(Lack, &'static str)]>,
+    pub(crate) measured: std::sync::OnceLock<Vec<(String, bool)>>,
     #[cfg(not(target_arch = "wasm32"))]
     stored: std::sync::OnceLock<Vec<kit::entry::StoredCheck>>,
     #[cfg(not(target_arch = "wasm32"))]
@@ -42,6 +43,7 @@ impl Tested {
             entry,
             files,
             lacks: None,
+            measured: std::sync::OnceLock::new(),
             #[cfg(not(target_arch = "wasm32"))]
             stored: std::sync::OnceLock::new(),
             #[cfg(not(target_arch = "wasm32"))]

@@ -241,7 +241,7 @@ fn the_question_on_recovery_comes_while_the_coordinator_is_down() {
         let params = Params::defaults(This::PARAMS);
         let run: &mut dyn Session = &mut Run::<This>::new(params, seed).unwrap();
         let mut answers = Vec::new();
-        while let Some(mut drive) = Drive::begin(run) {
+        while let Some(mut drive) = Drive::begin_unwatched(run) {
             let mut frames = (0..2_000).map(|_| drive.frame(run, 16_667));
             match frames.find(|it| *it != Driven::Going).unwrap() {
                 Driven::Question if run.prediction().unwrap().id == "recovery" => {
@@ -274,7 +274,7 @@ fn the_saga_story_omits_only_the_steps_that_cannot_happen() {
         let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
         let run: &mut dyn Session = &mut Run::<This>::new(params.unwrap(), 1).unwrap();
         run.set_questions(false);
-        while let Some(mut drive) = Drive::begin(run) {
+        while let Some(mut drive) = Drive::begin_unwatched(run) {
             let end = (0..2_000).map(|_| drive.frame(run, 16_667)).find(|it| *it != Driven::Going);
             assert_eq!(end, Some(Driven::Arrived), "{settings:?}: {drive:?}");
         }

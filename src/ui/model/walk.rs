@@ -58,7 +58,7 @@ impl Walk {
     fn frame(&mut self, run: &mut dyn Session) -> Option<Driven> {
         self.has_acted = !self.has_acted || self.drive.is_none();
         run.set_questions(!self.has_acted);
-        let (drive, next) = (self.drive.take().or_else(|| Drive::begin(run)), run.status().step + 1);
+        let (drive, next) = (self.drive.take().or_else(|| Drive::begin_unwatched(run)), run.status().step + 1);
         let driven = drive.map(|drive| self.drive.insert(drive).frame(run, if self.has_acted { 0 } else { FRAME_US }));
         run.set_questions(true);
         // What followed the act in the same instant may have passed a question by.

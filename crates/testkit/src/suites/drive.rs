@@ -48,7 +48,7 @@ impl Pressed {
 
 /// Presses *Continue*, and passes over the questions on the way.
 pub fn press(run: &mut dyn Session) -> Option<Pressed> {
-    let mut drive = Drive::begin(run)?;
+    let mut drive = Drive::begin_unwatched(run)?;
     let story = run.story();
     let next = story.iter().rposition(|step| step.reached.is_some()).map_or(0, |last| last + 1);
     let mut pressed =

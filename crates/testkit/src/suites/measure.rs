@@ -45,16 +45,24 @@ fn digest(run: &Measurement) -> String {
     format!("{:016x}", hasher.digest())
 }
 
+/// For each experiment, the digest from seed 1 and whether its trials vary. Two tests share this work.
+fn from_first_seed(entry: &Tested) -> &[(String, bool)] {
+    let measure = |experiment| measured(experiment, 1);
+    entry
+        .measured
+        .get_or_init(|| experiments(entry).iter().map(measure).map(|run| (digest(&run), varies(&run))).collect())
+}
+
 pub fn experiments_give_the_numbers_that_are_recorded(entry: &Tested) {
-    let line = |experiment: &'static Experiment| format!("{} {}\n", experiment.id, digest(&measured(experiment, 1)));
-    entry.compare("measured.txt", &experiments(entry).iter().map(line).collect::<String>());
+    let all = experiments(entry).iter().zip(from_first_seed(entry));
+    entry.compare("measured.txt", &String::from_iter(all.map(|(it, (digest, _))| format!("{} {digest}\n", it.id))));
 }
 
 pub fn another_seed_gives_other_numbers_where_chance_has_a_part(entry: &Tested) {
-    for experiment in crate::seeds::share(experiments(entry).iter().collect()) {
-        let (one, other) = (measured(experiment, 1), measured(experiment, 2));
-        let differ = digest(&one) != digest(&other);
-        assert_eq!(differ, varies(&one), "{}", experiment.id);
+    for (experiment, (first, varies)) in
+        crate::seeds::share(experiments(entry).iter().zip(from_first_seed(entry)).collect())
+    {
+        assert_eq!(*first != digest(&measured(experiment, 2)), *varies, "{}", experiment.id);
     }
 }
 

@@ -52,7 +52,7 @@ fn follow(session: &mut dyn Session) -> Vec<&'static str> {
 /// The same for a story that sets no tasks. Its acts may be milliseconds apart, so it is played as on a slow screen.
 fn demonstrate(session: &mut dyn Session) -> Vec<&'static str> {
     let mut asked = Vec::new();
-    while let Some(mut drive) = Drive::begin(session) {
+    while let Some(mut drive) = Drive::begin_unwatched(session) {
         for frame in 0.. {
             match drive.frame(session, 50_000) {
                 Driven::Going if frame < 2_000 => {}

@@ -12,7 +12,7 @@ fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
         let frame_us = if seed % 4 == 1 { FRAME_US } else { 50_000 };
         let mut run = open(&ENTRY, &tracks(&ENTRY)[track], seed);
         let (mut right, mut ended) = (Vec::new(), Vec::new());
-        while let Some(mut drive) = Drive::begin(&*run) {
+        while let Some(mut drive) = Drive::begin_unwatched(&*run) {
             let card = run.story()[drive.step().expect("it goes to a card")].id;
             for frame in 0.. {
                 match drive.frame(&mut *run, frame_us) {

@@ -122,7 +122,7 @@ impl Page {
             }
             (Continue, _) if shown.mode == Mode::Story => {
                 let mut run = run.borrow_mut();
-                if let Some(mut drive) = Drive::begin(&**run) {
+                if let Some(mut drive) = Drive::begin_unwatched(&**run) {
                     while drive.frame(&mut **run, 100_000) == Driven::Going {}
                 }
             }

@@ -81,17 +81,23 @@ pub struct Drive {
     /// How long the drive has gone on, in microseconds of real time.
     driven_us: u64,
     haste: Haste,
-    /// Whether a question comes before the step, as of the last lookahead.
-    asks: bool,
+    /// Whether a question comes before the step, as of the last lookahead. `None` if nobody needs to know.
+    asks: Option<bool>,
 }
 
 impl Drive {
     /// The drive to the next step; `None` when the story is at its end.
     pub fn begin(run: &dyn Session) -> Option<Self> {
+        Self::begin_unwatched(run).map(|drive| Self { asks: Some(asks_ahead(run)), ..drive })
+    }
+
+    /// The same for a caller that never reads [`Self::asks`], which takes a long look ahead.
+    #[doc(hidden)]
+    pub fn begin_unwatched(run: &dyn Session) -> Option<Self> {
         let story = run.story();
         let step = story.iter().rposition(|step| step.reached.is_some());
         let step = step.map_or(0, |last| last + 1);
-        (step < story.len()).then(|| Self { asks: asks_ahead(run), ..Self::to(step, None) })
+        (step < story.len()).then(|| Self { asks: None, ..Self::to(step, None) })
     }
 
     /// The drive to the next event that leaves a mark on the timeline; `None` when nothing more does.
@@ -110,7 +116,7 @@ impl Drive {
             rest: 0,
             driven_us: 0,
             haste: Haste::Slow,
-            asks: false,
+            asks: Some(false),
         }
     }
 
@@ -126,7 +132,7 @@ impl Drive {
 
     /// Whether a question may come before that step, so that the step's words would give the answer away.
     pub fn asks(&self) -> bool {
-        self.asks
+        self.asks == Some(true)
     }
 
     /// Why time goes by as it does at the moment.
@@ -229,7 +235,7 @@ impl Drive {
     /// The lookahead all the way to the step.
     fn ahead(&mut self, run: &dyn Session) -> Ahead {
         if self.ahead.is_none() && self.event.is_none() && (self.done.is_some() || self.driven_us > 0) {
-            self.asks = asks_ahead(run);
+            self.asks = self.asks.map(|_| asks_ahead(run));
         }
         let look = || match self.event {
             Some((_, at)) => Ahead { story: Some(at), ..run.ahead(None, STEPS_NEAR) },
