@@ -19,6 +19,7 @@ pub mod cli;
 pub mod histories;
 pub mod lessons;
 pub mod protocols;
+mod questions;
 #[doc(hidden)]
 pub mod strings;
 pub mod ui;

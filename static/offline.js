@@ -128,11 +128,12 @@ async function keepLoaded(file) {
   await Promise.allSettled([file, ...companions(file)].map((one) => add(cache, one)));
 }
 
-/** What is kept with a file: a lesson's texts with its chunk, and all inline code where a host has refused any. */
+/** What is kept with a file: a lesson's texts and questions with its chunk, and all inline code where a host has refused any. */
 function companions(file) {
   const path = lasting(file).slice(ROOT.href.length);
   const start = path.startsWith('inline/') ? 'inline/' : path.replace(/^(.*)\.wasm$/, 'text/$1.');
-  return start === path ? [] : rest().filter((known) => known.startsWith(ROOT.href + start));
+  const questions = lasting(file).replace(/\.wasm$/, '-practice.wasm');
+  return start === path ? [] : rest().filter((known) => known.startsWith(ROOT.href + start) || lasting(known) === questions);
 }
 
 function rest() {

@@ -82,6 +82,8 @@ pub(super) enum Command {
     Check(CheckArgs),
     /// Replay the submissions of a class, and say which of them solve their task.
     Grade(GradeArgs),
+    /// Print a lesson's practice questions, with their answers and reasons.
+    Questions(QuestionsArgs),
     /// Read keys from standard input, one per line, and print the owner of each key under a placement
     /// scheme.
     Hash(HashArgs),
@@ -93,6 +95,24 @@ pub(super) enum Command {
     Script,
     /// Serve the site to this machine, or to a classroom's network, until Ctrl-C.
     Serve(ServeArgs),
+}
+
+#[derive(clap::Args, Debug)]
+pub(super) struct QuestionsArgs {
+    /// A lesson that has the tab Practice.
+    pub lesson: String,
+    /// Only this kind of question, such as `vote`.
+    #[arg(long)]
+    pub kind: Option<String>,
+    /// Draw so many different questions, with kinds and cases in turn. By default, all are printed.
+    #[arg(long, value_name = "N", value_parser = within::<u16>(1..=1_000))]
+    pub count: Option<u16>,
+    /// Decides which questions --count draws.
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = within::<u64>(0..=u64::MAX))]
+    pub seed: u64,
+    /// Print JSON.
+    #[arg(long)]
+    pub json: bool,
 }
 
 #[derive(clap::Args, Debug)]

@@ -11,6 +11,12 @@
 //! to find it), `params` (the settings for those runs), `script[]` and `link` (of the shortest run that shows it),
 //! `page` (the page about the real system that had the bug).
 //!
+//! `questions`: `questions[]` of `id` (`raft/vote/17`), `kind` (`raft/vote`),
+//! `form` (`do`, `know`, `work-out`), `case`, `text`, `given` (its fields depend
+//! on the kind), `options[]` of `id` and `text`; `choose_all`, `answer[]` (the ids of the right options), `reason`, `link`
+//! (the run), `twin` (a second run that is the same to the node, or null) and `page` (the question's address). Only `text`
+//! and `reason` depend on the language.
+//!
 //! `run`: `engine`, `lesson`, `seed`, `params`, `digest`, `step`, `now_us`, `at_limit`, `inputs`,
 //! `limit` (`steps`, `work`, or null),
 //! `held`, `properties[]` of `id`, `kind` (`always`, `sometimes`, `eventually`), `verdict`

@@ -30,6 +30,7 @@ mod measure;
 mod offers;
 mod output;
 mod programs;
+mod questions;
 mod run;
 mod script;
 mod select;
@@ -123,6 +124,7 @@ fn execute(arguments: Vec<OsString>, site: Option<&[u8]>) -> ExitCode {
         Command::Measure(args) => measure::measure(args, &mut output),
         Command::Check(args) => check::check(args, site, &mut output),
         Command::Grade(args) => grade::grade(args, site, &mut output),
+        Command::Questions(args) => questions::questions(args, &mut output),
         Command::Hash(args) => hash::hash(args, &mut output),
         Command::Lin(args) => lin::lin(args, &mut output),
         Command::Serve(args) => serve::serve(args, site, &mut output),

@@ -3,6 +3,7 @@
 mod compare;
 mod comparisons;
 mod famous;
+pub(crate) mod practice;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod search;
 

@@ -110,6 +110,7 @@ tables! {
     prompt_answer: "Compare with a model answer", "对照参考答案";
     story_broken: "A fault keeps the story from continuing.", "有故障还在，讲解无法继续。";
     story_stuck: "The story cannot continue from here. Go back, or restart it.", "讲解无法从这里继续。请返回，或从头开始。";
+    no_practice: "This lesson has no practice questions.", "本课没有练习题。";
     card_unknown: "This story has no card “{0}”, so it opens at its start.", "这个故事没有名为“{0}”的段落，所以从头开始。";
     end_task: "Task: {0}", "任务：{0}";
     end_variant: "Remove a rule: {0}", "去掉一条规则：{0}";

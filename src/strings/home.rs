@@ -50,6 +50,10 @@ tables! {
     stage_recover_note: "Repair the damage", "消除故障的后果";
     stage_agree: "Agree", "共识";
     stage_agree_note: "Reach agreement despite faults", "有故障也能达成一致";
+    best_round: "Best practice round: {0} of {1}", "练习最好成绩：{0} / {1}";
+    practice: "Be the node", "当一回节点";
+    practice_note: "See only what one server sees, decide in its place, and let the real algorithm mark your answer.", "只看一台服务器能看到的信息，替它做决定，再由真实的算法判对错。";
+    practice_open: "Practise Raft", "练习 Raft";
     solved_count: "tasks solved: {0}", "已完成任务：{0}";
     after: "Builds on: {0}", "先修：{0}";
     stories_one: "1 story", "1 个故事";

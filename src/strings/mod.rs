@@ -16,6 +16,7 @@ mod lab;
 mod more;
 mod page;
 mod play;
+mod practice;
 mod progress;
 mod reading;
 mod storage;
@@ -33,6 +34,7 @@ pub use lab::LabStrings;
 pub use more::MoreStrings;
 pub use page::Strings;
 pub use play::PlayStrings;
+pub use practice::PracticeStrings;
 pub use progress::ProgressStrings;
 pub use reading::ReadingStrings;
 pub use storage::StorageStrings;
@@ -89,6 +91,7 @@ mod tests {
             .chain(more::TABLE)
             .chain(super::courses::TABLE)
             .chain(super::tray::TABLE)
+            .chain(super::practice::TABLE)
             .chain(super::story::TABLE);
         let all = all.chain(history::TABLE).chain(storage::TABLE).chain(super::play::TABLE).chain(actions::TABLE);
         for (name, en, zh) in

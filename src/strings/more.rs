@@ -126,6 +126,9 @@ tables! {
     presenter_end: "End presenting", "结束演示";
     hide_story: "Hide the story", "隐藏讲解";
     predict_show: "Show the answer", "公布答案";
+    share_question: "Share this question", "分享这道题";
+    copy_question: "Copy its link", "复制链接";
+    question_code: "Show its QR code", "显示二维码";
     qr_title: "This moment on your phone", "在手机上打开这一刻";
     qr_name: "QR code of this moment's address", "这一刻的网址的二维码";
     qr_note: "Scan it: the same run opens at the same moment.", "扫一扫，打开同一次运行的同一时刻。";

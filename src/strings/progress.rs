@@ -9,6 +9,6 @@ super::tables! {
     next_story: "Next: {0}", "接下来：{0}";
     finished: "You have finished {0} of {1} stories.", "已学完 {0} 个故事，共 {1} 个。";
     clear: "Clear progress", "清除进度";
-    cleared: "Progress is cleared. Solved tasks are kept.", "进度已清除，已完成的任务仍然保留。";
+    cleared: "Progress is cleared. Solved tasks and best practice rounds are kept.", "进度已清除，已完成的任务和练习的最好成绩仍然保留。";
     undo: "Undo", "撤销";
 }

@@ -1,9 +1,12 @@
 //! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
 //! that no layer imports a later one.
 
-use super::browser::chunks::{CLASS_CHUNK, Chunk, DESIGNER_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK};
+use super::browser::chunks::{
+    CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK,
+};
 use super::browser::sheet::wear;
 use super::column;
+use super::column::practice::{PRACTICE, PRACTICE_SLOT, PracticeParts};
 use super::column::reading::{DrawReading, READING, READING_SLOT};
 use super::column::story;
 use super::lab::{self, LabParts, PARTS, worker};
@@ -89,9 +92,15 @@ kit::chunk! {
     fn fetch_story() -> &'static StoryParts { &STORY }
 }
 
+kit::chunk! {
+    practice;
+    /// The tab *Practice*.
+    fn fetch_practice() -> &'static PracticeParts { &PRACTICE }
+}
+
 /// The chunks that [`load`] knows.
 #[cfg(not(feature = "split"))]
-pub const CHUNKS: [Chunk; 11] = [
+pub const CHUNKS: [Chunk; 12] = [
     Chunk::Lab,
     Chunk::Pages,
     Chunk::Actions,
@@ -101,6 +110,7 @@ pub const CHUNKS: [Chunk; 11] = [
     CLASS_CHUNK,
     WORKSHOP_CHUNK,
     DESIGNER_CHUNK,
+    PRACTICE_CHUNK,
     READING_CHUNK,
     STORY_CHUNK,
 ];
@@ -117,6 +127,7 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
         CLASS_CHUNK => fill_class(fetch_class().await?),
         WORKSHOP_CHUNK => fill_workshop(fetch_workshop().await?),
         DESIGNER_CHUNK => fill_designer(fetch_designer().await?),
+        PRACTICE_CHUNK => PRACTICE_SLOT.fill(fetch_practice().await?),
         READING_CHUNK => READING_SLOT.fill(fetch_reading().await?),
         STORY_CHUNK => fill_story(fetch_story().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
@@ -138,6 +149,7 @@ pub fn fill_all() {
         fill_class(&CLASS);
         fill_workshop(&WORKSHOP);
         fill_designer(&DESIGNER);
+        PRACTICE_SLOT.fill(&PRACTICE);
         READING_SLOT.fill(&READING);
         fill_story(&STORY);
     });

@@ -10,7 +10,7 @@ async function kept(page) {
     const isKept = async () => {
       const all = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
       const files = (await Promise.all(all.map((cache) => cache.keys()))).flat().map(({ url }) => url);
-      return ['_bg.wasm', '/raft-', '/tools-', 'text/raft.en'].every((part) => files.some((url) => url.includes(part)));
+      return ['_bg.wasm', '/raft-[^-]+wasm', '/raft-practice-', '/practice-', '/tools-', 'text/raft.en'].every((part) => files.some((url) => url.match(part)));
     };
     while (!(await isKept())) await new Promise((soon) => setTimeout(soon, 20));
   });
@@ -84,6 +84,8 @@ export default {
     assert.ok(leader.term > 0);
     await lesson.page.locator('[data-role=language]').click();
     await lesson.page.locator('.lesson__story h1').waitFor();
+    await lesson.show('practice');
+    await lesson.page.locator('[data-question^="raft/"]').waitFor();
     await lesson.page.goto(new URL('#/', visits.address).href);
     await lesson.page.locator('.home__map').waitFor();
     await lesson.context.setOffline(false);

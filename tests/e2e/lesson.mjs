@@ -200,7 +200,7 @@ export class Lesson {
     await this.using((await seen.count()) > 0 ? seen.first() : all.first(), (it) => it.click());
   }
 
-  /** Shows a section of the card column: `story`, `play`, `tasks`, `build`, `variants`, `measure`, `setup` or `more`. */
+  /** Shows a section of the card column: `story`, `play`, `practice`, `tasks`, `build`, `variants`, `measure`, `setup` or `more`. */
   async show(section) {
     const part = { build: 'tasks', measure: 'variants', setup: 'variants' }[section] ?? section;
     const tab = this.page.locator(`.story-column #tab-${part}`);
@@ -214,6 +214,7 @@ export class Lesson {
       if (await folded.isVisible()) await folded.click();
     }
     if (part !== section) await this.page.locator(`[data-section=${section}]`).click();
+    if (section === 'practice') await this.page.locator('.practice__title').waitFor();
     if (section === 'more') await this.page.locator('[data-role=reading][aria-busy=false]').waitFor();
   }
 

@@ -9,7 +9,7 @@ import { tagged } from './tags.mjs';
 const TARGET_PX = 44;
 
 /** How much wider than its room the page is, or the card column, which scrolls by itself. */
-function overflow(page) {
+export function overflow(page) {
   return page.locator('html, body, .story-column, .story__card, .lesson__inspector').evaluateAll((all) => Math.max(...all.map((it) => it.scrollWidth - it.clientWidth)));
 }
 
@@ -59,7 +59,7 @@ export default {
         assert.ok((await overflow(lesson.page)) <= 0, `${lang}: ${tab} is wider than the screen`);
       }
       await lesson.page.locator('.inside').tap();
-      for (const section of ['play', 'tasks', 'variants', 'setup', 'more', 'story']) {
+      for (const section of ['play', 'practice', 'tasks', 'variants', 'setup', 'more', 'story']) {
         await lesson.show(section);
         await lesson.page.locator(`.story-column[data-tab=${section}] .tabs__panel > :not(.coming)`).last().waitFor();
         assert.ok((await overflow(lesson.page)) <= 0, `${lang}: ${section} is wider than the screen`);

@@ -16,7 +16,7 @@ pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
         let (found, rule) = match path.split('/').collect::<Vec<_>>()[..] {
             ["crates", _, "tests", _, "main.rs"] if !text.contains(NATIVE_ONLY) => (NATIVE_ONLY, UNGUARDED),
             // These macros write tests into the lessons' crates.
-            ["crates", "testkit", "src", "suites", "mod.rs"] => return None,
+            ["crates", "testkit", "src", "suites" | "practice", "mod.rs"] => return None,
             _ if text.contains("#[test]") && without_unit_tests.iter().any(|it| path.starts_with(it)) => {
                 ("#[test]", NEVER_RUN)
             }

@@ -23,6 +23,10 @@ const TEMPLATE_ID: &str = "my-protocol";
 /// The lists that a lesson is in.
 const MANIFEST: &str = "Cargo.toml";
 const LESSONS: &str = "src/lessons/mod.rs";
+const PRACTICE: &str = "src/lessons/practice.rs";
+
+/// A lesson's pools of questions, and a test that fills them. Its code includes that file, so a new lesson has an empty one.
+const POOLS: (&str, &str) = ("recorded/practice.txt", "practice::no_answer_can_be_guessed");
 
 /// What a checkout needs to build the site and to run the end-to-end tests.
 #[rustfmt::skip]
@@ -96,7 +100,8 @@ pub fn record(tree: &Tree, id: &str) -> Result<(), String> {
     }
     run::announce(&format!("The lesson {id}"), "the tests record its runs, so that they can tell when one changes");
     let package = format!("lesson-{id}");
-    for (file, test) in RECORDS {
+    let has_practice = tree.path(&format!("lessons/{id}/{}", POOLS.0)).exists();
+    for (file, test) in RECORDS.into_iter().chain(has_practice.then_some(POOLS)) {
         let mut cargo = tree.command("cargo");
         cargo.args(["test", "--quiet", "--package", &package, "--test", "lesson"]);
         run::stream(cargo.args(["--", "--exact", test]).env("NETSPLIT_WRITE", "1"))?;
@@ -159,7 +164,7 @@ fn copy(tree: &Tree, top: &Path, paths: &[&str]) -> Result<(), String> {
 /// The text of every file that a new lesson adds or changes, by its path in the checkout.
 fn files(tree: &Tree, id: &str) -> Result<BTreeMap<String, String>, String> {
     let names = Names::of(id);
-    if plan::is_reserved(id) {
+    if plan::is_reserved(id) || names.snake.ends_with(plan::PRACTICE_OF) {
         return Err(format!("`{id}` names a part of the page: choose another name"));
     }
     if id == TEMPLATE_ID {
@@ -175,10 +180,17 @@ fn files(tree: &Tree, id: &str) -> Result<BTreeMap<String, String>, String> {
         files.insert(format!("lessons/{id}/{file}"), names.renamed(&text));
     }
     files.insert(MANIFEST.to_owned(), depending(&tree.read(MANIFEST)?, id)?);
-    let row = format!("{0}, {0}_lab: lesson_{0};", names.snake);
-    let listed = with_last_row(&tree.read(LESSONS)?, "lessons! {", &row);
-    let problem = || format!("{LESSONS} has no list `lessons!` to add the lesson to");
-    files.insert(LESSONS.to_owned(), listed.ok_or_else(problem)?);
+    files.insert(format!("lessons/{id}/{}", POOLS.0), String::new());
+    for (file, list, row) in [
+        (LESSONS, "lessons!", format!("{0}, {0}_lab: lesson_{0};", names.snake)),
+        (PRACTICE, "practice!", format!("{0}_practice: lesson_{0};", names.snake)),
+    ] {
+        let listed = with_last_row(&tree.read(file)?, &format!("{list} {{"), &row);
+        files.insert(
+            file.to_owned(),
+            listed.ok_or_else(|| format!("{file} has no list `{list}` to add the lesson to"))?,
+        );
+    }
     Ok(files)
 }
 
@@ -241,7 +253,7 @@ mod tests {
     #[test]
     fn lessons_are_added_to_a_copy_of_the_files_and_a_second_try_changes_nothing() {
         let top = std::env::temp_dir().join(format!("netsplit-new-lesson-{}", std::process::id()));
-        let lists = [MANIFEST, LESSONS];
+        let lists = [MANIFEST, LESSONS, PRACTICE];
         copy(&Tree::find().unwrap(), &top, &[&lists[..], &[TEMPLATE]].concat()).unwrap();
         let tree = Tree::at(&top);
         let read = || lists.map(|list| tree.read(list).unwrap());
@@ -307,6 +319,7 @@ mod tests {
         let expect = [
             r#"Cargo.toml: lesson-two-words.path = "lessons/two-words""#,
             r#"src/lessons/mod.rs: two_words, two_words_lab: lesson_two_words;"#,
+            r#"src/lessons/practice.rs: two_words_practice: lesson_two_words;"#,
         ];
         assert_eq!(added, expect);
     }

@@ -33,6 +33,9 @@ pub const DESIGNER: &str = "designer";
 const DESIGN: &str = "design";
 /// The chunk of the tab *Reading*.
 const READING: &str = "reading";
+/// The chunk of the tab *Practice*, and the name suffix of each lesson's questions.
+const PRACTICE: &str = "practice";
+pub const PRACTICE_OF: &str = "_practice";
 /// The chunk of *My story*.
 const STORY: &str = "story";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
@@ -44,7 +47,8 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 11] = [HOME, ACTIONS, PANELS, READING, STORY, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
+const NO_LESSONS: [&str; 12] =
+    [HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_OF: &str = "_lab";
@@ -93,7 +97,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
     for (file, needed_by) in pieces {
         let mut homes = lessons_of(needed_by);
         let is_common = homes == all;
-        // The lab's part for a lesson is fetched after the lesson.
+        // A lesson's questions, and the lab's part for it, are fetched after the lesson.
         let others = needed_by.iter().filter(|name| !homes.contains(lesson_of(name)));
         let mut others: BTreeSet<String> = others.cloned().collect();
         // Grading runs programs too, and loads the workshop for it.
@@ -103,6 +107,12 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         // These take a copy rather than move a piece to a chunk that other pages load.
         let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
+        // So does practice: once, however many lessons' questions need the piece.
+        let practice = Vec::from_iter(needed_by.iter().filter(|name| is_of_practice(name) && others.contains(*name)));
+        if !practice.is_empty() && !has_variables(file) {
+            copiers.push(if let [only] = practice[..] { only } else { PRACTICE });
+            others.retain(|name| !is_of_practice(name));
+        }
         // It takes a copy of what it shares.
         if others.remove(ACTIONS) {
             homes.insert(ACTIONS);
@@ -141,7 +151,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
 /// The lessons among these split points.
 fn lessons_of(needed_by: &BTreeSet<String>) -> BTreeSet<&str> {
     let names = needed_by.iter().map(String::as_str);
-    names.filter(|name| !is_of_lab(name) && !NO_LESSONS.contains(name)).collect()
+    names.filter(|name| !is_of_lab(name) && !is_of_practice(name) && !NO_LESSONS.contains(name)).collect()
 }
 
 /// The chunk for a piece that these split points need, none of which is a lesson.
@@ -154,8 +164,9 @@ fn chunk_of(needed_by: &BTreeSet<String>) -> &str {
     if names.clone().all(is_of_lab) {
         return LAB;
     }
-    // *Reading* and *My story* are among these only for a piece with variables, of which they cannot take a copy.
-    let is_in_lesson_page = [TOOLS, PANELS, READING, STORY].iter().any(|name| needed_by.contains(*name));
+    // *Reading*, *Practice* and *My story* are among these only for a piece with variables, of which they cannot take a copy.
+    let is_in_lesson_page =
+        names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_of_practice(name));
     match (names.any(is_of_lab), is_in_lesson_page) {
         _ if needed_by.contains(HOME) => BASE,
         _ if needed_by.contains(LINKS) => LINKS,
@@ -171,8 +182,13 @@ fn is_of_lab(name: &str) -> bool {
     name == LAB || name.ends_with(LAB_OF)
 }
 
+/// Whether a chunk is the tab *Practice* or a lesson's questions.
+fn is_of_practice(name: &str) -> bool {
+    name == PRACTICE || name.ends_with(PRACTICE_OF)
+}
+
 fn lesson_of(name: &str) -> &str {
-    name.strip_suffix(LAB_OF).unwrap_or(name)
+    name.strip_suffix(LAB_OF).or(name.strip_suffix(PRACTICE_OF)).unwrap_or(name)
 }
 
 /// The chunks that must be there for one to work, besides itself.
@@ -190,13 +206,14 @@ fn wanted(chunk: &str) -> Vec<&str> {
         HOME => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
-        PANELS | TOOLS => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
+        PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [wanted(PANELS), vec![PANELS]].concat(),
         STORY => [wanted(TOOLS), vec![TOOLS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
         COURSES => vec![SHARED, BASE, LINKS, PARTS, FACES, ANALYSIS],
         CLASS => [wanted(WORKSHOP), vec![WORKSHOP]].concat(),
         DESIGNER => [wanted(COURSES), vec![COURSES, DESIGN, ACTIONS]].concat(),
+        _ if is_of_practice(chunk) => [wanted(PRACTICE), vec![PRACTICE, lesson_of(chunk)]].concat(),
         _ if NO_LESSONS.contains(&chunk) => [wanted(COURSES), vec![COURSES]].concat(),
         _ => match chunk.strip_suffix(LAB_OF) {
             Some(lesson) => [wanted(LAB), vec![LAB, lesson]].concat(),
@@ -218,7 +235,7 @@ pub fn is_reserved(name: &str) -> bool {
 
 /// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
 pub fn is_listed_by_links(chunk: &str) -> bool {
-    is_of_lab(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
+    is_of_lab(chunk) || is_of_practice(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.
@@ -295,6 +312,21 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         let mut chunks = chunks(&pieces, |_| has_variables);
         chunks.retain(|_, files| files.iter().any(|file| file == "it"));
         chunks.into_keys().collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn practice_takes_copies_and_adds_nothing_to_a_lesson() {
+        let check = |names: &[&str], expect: &str| assert_eq!(homes(names, false), expect, "{names:?}");
+        check(&["raft_practice"], "raft_practice");
+        check(&["raft", "raft_practice"], "raft");
+        check(&["paxos", "raft_practice"], "paxos raft_practice");
+        check(&["paxos_practice", "raft_practice"], PRACTICE);
+        check(&[PRACTICE, "raft_practice"], PRACTICE);
+        check(&["raft_lab", "raft_practice"], "raft_lab raft_practice");
+        let with_variables = homes(&["paxos_practice", "raft_practice"], true);
+        for chunk in ["raft", PRACTICE, &with_variables] {
+            assert!(wanted("raft_practice").contains(&chunk), "{chunk} is loaded before the questions");
+        }
     }
 
     #[test]

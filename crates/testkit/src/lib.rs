@@ -9,6 +9,8 @@ mod lack;
 mod plans;
 mod played;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod practice;
+#[cfg(not(target_arch = "wasm32"))]
 mod prose;
 #[doc(hidden)]
 pub mod scenarios;

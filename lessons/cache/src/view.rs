@@ -12,6 +12,7 @@ use kit::{arc, layouts, row};
 
 impl Picture for CacheLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["price", "价格"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         layouts::two_rows([CACHE, DATABASE], Self::protocol(params).app_ids(), 2)

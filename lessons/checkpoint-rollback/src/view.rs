@@ -138,6 +138,7 @@ const COLUMNS: &[Column] = &[
 
 impl Picture for This {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))

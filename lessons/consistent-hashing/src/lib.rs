@@ -11,6 +11,8 @@ pub mod experiments;
 mod idea;
 mod outlook;
 mod plates;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod rows;
@@ -25,5 +27,8 @@ use crate::protocol::ConsistentHashing as Ch;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct HashingLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(HashingLesson);

@@ -20,6 +20,7 @@ pub const NODES_OUT: Point = Point { x: 300.0, y: 194.0 };
 
 impl Picture for HashingLesson {
     type Memo = Census;
+    const OBSERVED: &'static [&'static str] = &["role"];
     const SAMPLING: Option<Sampling<Ch>> = Some(chart::SAMPLING);
 
     /// Storage nodes round the ring, the keeper in its middle, the other routers and clients below.

@@ -42,6 +42,7 @@ pub fn name(shop: &Shop, id: NodeId) -> String {
 
 impl Picture for This {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role", "unpaid", "failed_but_charged", "lost", "backlog"];
     const SAMPLING: Option<Sampling<Shop>> = Some(chart::SAMPLING);
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {

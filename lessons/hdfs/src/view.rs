@@ -22,6 +22,7 @@ fn queue(world: &Cluster, block: u16) -> Option<u8> {
 
 impl Picture for HdfsLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
 
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params), lang)

@@ -17,7 +17,7 @@ use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
 use kit::{arc, joined, row};
 
 /// The colour of nodes that are taken for alive.
-const ALIVE: Tint = Tint(3);
+pub const ALIVE: Tint = Tint(3);
 /// The colour of the monitor.
 const MONITOR: Tint = Tint(5);
 /// The colour of suspicion and its consequences.
@@ -36,6 +36,7 @@ const SERVERS: &[Column] = &[
 
 impl Picture for HeartbeatLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
     const SAMPLING: Option<Sampling<Heartbeat>> = Some(chart::SAMPLING);
 
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {

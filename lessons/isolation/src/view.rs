@@ -15,6 +15,7 @@ const FAILURE_TINT: Tint = Tint(6);
 
 impl Picture for This {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["transaction", "事务"];
     const HISTORY: Option<ReadHistory<Isolation>> = Some(history);
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {

@@ -24,6 +24,19 @@ const ROOMY: u16 = 10;
 
 impl Picture for BalancingLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &[
+        "role",
+        "open requests",
+        "未完成请求",
+        "recent requests",
+        "近期请求",
+        "failures",
+        "失败",
+        "failures in a row",
+        "连续失败",
+        "weight",
+        "权重",
+    ];
     const SAMPLING: Option<Sampling<Balancing>> = Some(Sampling { every: chart::EVERY, read: totals });
 
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {

@@ -17,6 +17,7 @@ const COLUMNS: &[Column] = &[Column::fact("key", ("key", "键"))];
 
 impl Picture for LocksLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))

@@ -17,6 +17,7 @@ use kit::{key_of, number};
 
 impl Picture for ClocksLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["in the backup", "备份中"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(params.count(&PARAMS, "nodes"))

@@ -29,6 +29,7 @@ const FIRST_SAMPLES: usize = 2;
 
 impl Picture for MonitoringLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
     const SAMPLING: Option<Sampling<Monitoring>> = Some(chart::SAMPLING);
 
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {

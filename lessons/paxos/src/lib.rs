@@ -6,6 +6,8 @@
 mod conclusion;
 mod experiments;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 pub mod properties;
 pub mod protocol;
 #[cfg(not(target_arch = "wasm32"))]
@@ -20,5 +22,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct PaxosLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(PaxosLesson);

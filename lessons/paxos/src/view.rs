@@ -29,6 +29,7 @@ const LOGS: &[Column] = &[PROMISED, Column::log(("log", "日志"))];
 
 impl Picture for PaxosLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
     const HISTORY: Option<ReadHistory<Paxos>> = Some(ballots::history);
 
     /// Machines that play every role form a ring, with the clients below. Separate roles form rows: proposers,

@@ -5,8 +5,11 @@
 
 mod asked;
 mod conclusion;
+mod electable;
 mod experiments;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 pub mod properties;
 #[cfg(not(target_arch = "wasm32"))]
 mod published;
@@ -21,5 +24,8 @@ pub use raft::protocol;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct RaftLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(RaftLesson);

@@ -84,7 +84,8 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let (term, value) = (|term| term_chip(term, lang), |command| (asked::short(command), Tint::NEUTRAL));
     kit::messages! { wanted, match message {
         RequestVote(it) => Vote Asks "V?" "on_request_vote" ("vote for me", "请投我") + {term(it.term)},
-            ("RequestVote, term {}", "RequestVote，任期 {}", it.term);
+            ("RequestVote, term {}; last entry {} of term {}", "RequestVote，任期 {}；最后条目：索引 {}，任期 {}",
+                it.term, it.last_log_index, it.last_log_term);
         RequestVoteReply(it) if it.vote_granted => Vote Answers "V+" "on_request_vote_reply" ("my vote", "投你一票"),
             ("vote, term {}", "投赞成票，任期 {}", it.term);
         RequestVoteReply(it) => Vote Answers "V-" "on_request_vote_reply" ("no vote", "不投"),
@@ -96,10 +97,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         PreVoteReply(it) => Vote Answers "P-" "on_pre_vote_reply" ("I would not", "不会投"),
             ("would not vote, term {}", "不愿投票，任期 {}", it.next_term);
         AppendEntries(it) if it.entries.is_empty() => Periodic Asks "H" "on_append_entries" ("heartbeat", "心跳") + {term(it.term)},
-            ("heartbeat, term {}", "心跳，任期 {}", it.term);
+            ("heartbeat, term {}; after index {} of term {}; commit index {}", "心跳，任期 {}；前一条目：索引 {}，任期 {}；已提交到 {}",
+                it.term, it.prev_log_index, it.prev_log_term, it.leader_commit);
         AppendEntries(it) => Data Asks "A" "on_append_entries" {appends(&it.entries, lang)},
-            ("AppendEntries, term {0}: {1} after index {2}", "AppendEntries，任期 {0}：索引 {2} 之后 {1} 条",
-                it.term, it.entries.len(), it.prev_log_index);
+            ("AppendEntries, term {0}: {1} after index {2} of term {3}; commit index {4}",
+                "AppendEntries，任期 {0}：索引 {2} 之后 {1} 条；前一条目属于任期 {3}；已提交到 {4}",
+                it.term, it.entries.len(), it.prev_log_index, it.prev_log_term, it.leader_commit);
         AppendEntriesReply(Answer { result: Success { match_index }, term, .. }) => Data Acks "ok" "on_append_entries_reply"
             {match match_index { 0 => say!(lang, "ok", "收到"), last => say!(lang, "have entry {last}", "已存到第 {last} 条") }},
             ("log matches up to index {match_index}, term {term}", "日志一致至索引 {match_index}，任期 {term}");

@@ -33,6 +33,7 @@ const ACTIVE: &[Column] =
 
 impl Picture for This {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role", "age of last job", "距上次任务"];
     const SAMPLING: Option<Sampling<Redundancy>> = Some(chart::SAMPLING);
 
     fn kind(world: &Plant, id: NodeId, lang: Lang) -> NodeKind {

@@ -6,6 +6,8 @@
 mod conclusion;
 mod experiments;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 pub mod properties;
 pub mod protocol;
 pub mod protocols;
@@ -19,5 +21,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct RetryLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(RetryLesson);

@@ -52,6 +52,24 @@ const LINKED_MAX: u16 = 8;
 
 impl Picture for RetryLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &[
+        "requests",
+        "请求",
+        "attempts",
+        "尝试",
+        "amplification",
+        "放大倍数",
+        "success rate",
+        "成功率",
+        "fallbacks",
+        "改用备用",
+        "failed",
+        "失败",
+        "latency p50, p90, p99",
+        "延迟 p50、p90、p99",
+        "goodput, each of the last 10 s",
+        "有效吞吐量（最近 10 秒）",
+    ];
     const SAMPLING: Option<Sampling<Retry>> = Some(chart::SAMPLING);
 
     /// Above the service between backup and operator; below, the clients: a row, or a block of dots

@@ -25,6 +25,8 @@ const COLUMNS: &[Column] = &[Column::fact("runs", ("runs", "运行")), Column::f
 
 impl Picture for SelfHealingLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] =
+        &["role", "probes", "探测", "failures in a row", "连续失败次数", "pauses", "退避"];
 
     fn kind(world: &System, id: NodeId, lang: Lang) -> NodeKind {
         let healing = world.protocol();

@@ -23,6 +23,7 @@ const COLUMNS: &[Column] =
 
 impl Picture for SharedMemoryLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))

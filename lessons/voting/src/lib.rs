@@ -11,6 +11,8 @@ mod lies;
 mod majority;
 mod mode;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod quorum;
@@ -36,5 +38,8 @@ type Record = engine::sim::Record<Voting>;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct VotingLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(VotingLesson);

@@ -61,6 +61,7 @@ const REPORTS: &[Column] = &[ORDER, REPORT, Column::fact("last", ("report", "转
 
 impl Picture for VotingLesson {
     type Memo = ();
+    const OBSERVED: &'static [&'static str] = &["role", "battle", "战斗", "decided", "决定", "v"];
 
     fn places(params: &Params) -> Vec<Place> {
         each!(Voting, Self::protocol(params) => |M, its| M::places(&its))

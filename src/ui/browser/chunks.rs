@@ -52,6 +52,9 @@ pub(in crate::ui) const DESIGNER_CHUNK: Chunk = Chunk::Whole("designer");
 /// The tab *Reading*. No lesson has this name.
 pub(in crate::ui) const READING_CHUNK: Chunk = Chunk::Whole("reading");
 
+/// The tab *Practice* without its questions, and *See as this node*. No lesson has this name.
+pub(in crate::ui) const PRACTICE_CHUNK: Chunk = Chunk::Whole("practice");
+
 /// *My story*. No lesson has this name.
 pub(in crate::ui) const STORY_CHUNK: Chunk = Chunk::Whole("story");
 
@@ -145,7 +148,7 @@ pub fn known_id(id: &str) -> Option<&'static str> {
 impl Chunk {
     /// [`Chunk`] is released and exhaustive, so later parts of the page go by names, as lessons do.
     fn is_named_page(self) -> bool {
-        [CLASS_CHUNK, DESIGNER_CHUNK, READING_CHUNK, STORY_CHUNK].contains(&self)
+        [CLASS_CHUNK, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK].contains(&self)
     }
 
     /// Whether the chunk has been loaded.

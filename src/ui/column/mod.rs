@@ -2,12 +2,14 @@
 
 pub(in crate::ui) mod account;
 pub(super) mod conditions;
+pub(super) mod practice;
 pub(super) mod predict;
 mod question;
 pub(super) mod reading;
 pub(super) mod setup;
 pub(super) mod story;
 mod story_end;
+mod tab_address;
 pub(super) mod tabs;
 pub(super) mod tasks;
 pub(super) mod tracks;
@@ -24,7 +26,7 @@ use crate::ui::browser::settings::{Prefs, use_prefs};
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
 pub use crate::ui::model::modes::{BUILD_TAB, MEASURE_TAB, STORY_TAB, TASKS_TAB};
-use crate::ui::model::modes::{PLAY_TAB, READING_TAB};
+use crate::ui::model::modes::{PLAY_TAB, PRACTICE_TAB, READING_TAB};
 use crate::ui::site::progress::keep_solved;
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use conditions::ConditionsQuery;
@@ -54,6 +56,7 @@ pub(in crate::ui) type DrawTab = fn(&Prefs, &Props, &str) -> Html;
 pub(in crate::ui) static TABS_SLOT: Slot<DrawTab> = Slot::new();
 
 static PLAY: Text = Text::new("Play", "动手");
+static PRACTICE: Text = Text::new("Practice", "练习");
 static EXPERIMENTS: Text = Text::new("Experiments", "实验");
 static READING: Text = Text::new("Reading", "阅读");
 
@@ -130,15 +133,14 @@ pub fn StoryColumn(props: &Props) -> Html {
     let prefs = use_prefs();
     let strings = prefs.strings();
     use_solved(props);
-    let parts = tabs(prefs.lang());
-    let place = match props.tab {
-        STORY_TAB => 0,
-        PLAY_TAB => 1,
-        TASKS_TAB | BUILD_TAB => 2,
-        VARIANTS_TAB | SETUP_TAB => 3,
-        _ => 4,
+    let parts = tabs(props.lesson, prefs.lang());
+    let ids = Vec::from_iter(parts.iter().map(|part| part.id));
+    let part = match props.tab {
+        BUILD_TAB => TASKS_TAB,
+        SETUP_TAB => VARIANTS_TAB,
+        tab => tab,
     };
-    let ids = parts.each_ref().map(|part| part.id);
+    let place = ids.iter().position(|id| *id == part).unwrap_or(ids.len() - 1);
     let on_select = props.on_tab.reform(move |place: usize| ids[place]);
     let coming = use_chunks(if place < 2 { &[] } else { &[Chunk::Panels] });
     let content = match (place, TABS_SLOT.get()) {
@@ -153,7 +155,7 @@ pub fn StoryColumn(props: &Props) -> Html {
             if let Some(course) = &props.course { { course_line(strings, course) } }
             <h1 class="unseen">{ &props.title }</h1>
             { question.map(|(cards, asked)| (cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
-            <Tabs label={strings.story} tabs={Vec::from(parts)} selected={place} {on_select}>
+            <Tabs label={strings.story} tabs={parts} selected={place} {on_select}>
                 { content }
             </Tabs>
         </div>
@@ -165,17 +167,20 @@ fn is_in_story(props: &Props) -> bool {
     props.tab == STORY_TAB && props.watched.is_none() && props.way != Way::Alive
 }
 
-/// The parts of a lesson other than free play, each by the name of its first tab.
-pub fn parts(lang: Lang) -> [Tab; 4] {
-    let [story, _, tasks, experiments, reading] = tabs(lang);
-    [story, tasks, experiments, reading]
+/// The tabs in a lesson's bar.
+pub(in crate::ui) fn tabs(lesson: &str, lang: Lang) -> Vec<Tab> {
+    let mut tabs = Vec::from(parts(lang));
+    tabs.insert(1, Tab::new(PLAY_TAB, PLAY.get(lang)));
+    if crate::lessons::practice::IDS.contains(&lesson) {
+        tabs.insert(2, Tab::new(PRACTICE_TAB, PRACTICE.get(lang)));
+    }
+    tabs
 }
 
-/// The tabs in the bar.
-pub(in crate::ui) fn tabs(lang: Lang) -> [Tab; 5] {
+/// The parts of a lesson other than free play and practice, each by the name of its first tab.
+pub fn parts(lang: Lang) -> [Tab; 4] {
     [
         Tab::new(STORY_TAB, Strings::of(lang).part_story),
-        Tab::new(PLAY_TAB, PLAY.get(lang)),
         Tab::new(TASKS_TAB, Strings::of(lang).part_tasks),
         Tab::new(VARIANTS_TAB, EXPERIMENTS.get(lang)),
         Tab::new(READING_TAB, READING.get(lang)),

@@ -1,7 +1,7 @@
 //! The end of a story: its summary, and where to go next. Part of the chunk `actions`.
 
 use super::story::{After, Props};
-use super::{BUILD_TAB, TASKS_TAB, VARIANTS_TAB};
+use super::{BUILD_TAB, PRACTICE, PRACTICE_TAB, TASKS_TAB, VARIANTS_TAB};
 use crate::i18n::{Lang, Text, fill};
 use crate::lessons;
 use crate::session::{StoryView, asked_rule};
@@ -61,8 +61,21 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     }
 }
 
-/// What takes the place of *Continue*: the next story, or after the last one the next lesson.
+/// What takes the place of *Continue*: practice, if the lesson has any, and what comes next.
 pub fn next(lang: Lang, props: &Props) -> Html {
+    let onclick = props.after.on_tab.reform(|_| PRACTICE_TAB);
+    html! {
+        <>
+            if lessons::practice::IDS.contains(&props.after.lesson) {
+                <button type="button" class="btn" data-role="to-practice" {onclick}>{ PRACTICE.get(lang) }</button>
+            }
+            { next_story(lang, props) }
+        </>
+    }
+}
+
+/// The next story, or after the last one the next lesson.
+fn next_story(lang: Lang, props: &Props) -> Html {
     let class = "btn btn--primary story__onward story__next";
     let Some((title, act)) = props.after.track.clone() else {
         return next_lesson(lang, props.after.lesson, class);

@@ -5,7 +5,7 @@ use super::setup::SetupPanel;
 use super::tasks::TasksPanel;
 use super::tracks::track_tasks;
 use super::variants::{self, variants_panel};
-use super::{BUILD_TAB, MEASURE_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB};
+use super::{BUILD_TAB, MEASURE_TAB, PRACTICE_TAB, Props, SETUP_TAB, TASKS_TAB, VARIANTS_TAB, practice};
 use crate::i18n::fill;
 use crate::session::asked_rule;
 use crate::ui::browser::settings::Prefs;
@@ -53,6 +53,7 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     match selected {
         TASKS_TAB => html! { <TasksPanel ..props.clone() /> },
         BUILD_TAB => build(prefs, props),
+        PRACTICE_TAB => html! { <practice::Loader lesson={props.lesson} {course} {on} /> },
         VARIANTS_TAB => variants_panel(
             prefs.lang(),
             &variants::Props { lesson: props.lesson, prose, specs, params, seed, course, on },

@@ -15,7 +15,7 @@ use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::browser::{enrolment, texts};
 use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::modes::READING_TAB;
+use crate::ui::model::modes::hides_stage;
 use crate::ui::model::player::{Command, Platform, RunId, RunPlayer};
 use crate::ui::model::prose::Prose;
 use crate::ui::stage::Painter;
@@ -184,8 +184,8 @@ impl Driver {
             self.queries_key = queries_key;
             self.queries.take();
         }
-        // Shortcuts are off in the tab *Reading*, where the keys must scroll the page.
-        if !self.prefs.settings.keys || player.modes().tab() == READING_TAB {
+        // In the tab *Reading* the keys must scroll the page, and *Practice* has its own.
+        if !self.prefs.settings.keys || hides_stage(player.modes().tab()) {
             self.keys = None;
         } else if self.keys.is_none() {
             self.keys = keys::listen_with_tools(self.on.act.clone(), self.on.play.clone());

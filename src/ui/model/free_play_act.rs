@@ -49,4 +49,6 @@ pub enum PlayAct {
     Logs(bool),
     /// Open the dialog that adds this moment to *My story*.
     AddToStory,
+    /// Show only what this node sees, or everything again.
+    SeeAs(Option<NodeId>),
 }

@@ -37,6 +37,8 @@ pub(crate) mod paths;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod player;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod practice;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod program_draft;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod prose;

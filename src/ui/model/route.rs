@@ -176,6 +176,9 @@ pub(in crate::ui) const CARD: &str = "card";
 /// The key of the part at which the tab *Reading* opens: `#/lesson/retry?read=lost.lost-reply`.
 pub(in crate::ui) const READ: &str = "read";
 
+/// The key of the question at which the tab *Practice* opens: `#/lesson/raft?practice=vote.17`.
+pub(in crate::ui) const PRACTICE: &str = "practice";
+
 /// The name that an address gives under this key.
 pub(in crate::ui) fn asked<'a>(hash: &'a str, key: &str) -> Option<&'a str> {
     name(hash.split_once('?')?.1, key)

@@ -11,7 +11,7 @@ use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::storage::use_other_tabs;
-use crate::ui::model::route::{DESIGN, LessonRoute};
+use crate::ui::model::route::{DESIGN, LessonRoute, PRACTICE};
 use crate::ui::model::story_progress::StoryProgress;
 use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap, MAP_ADDRESS, lesson_tile};
 use crate::ui::site::offline::KeepOffline;
@@ -63,7 +63,7 @@ fn Content(&Props { lang }: &Props) -> Html {
                 </Resume>
                 <Deferred><FirstGlimpse {lang} /></Deferred>
             </section>
-            <Deferred>{ featured(&progress, lang) }{ design(lang) }</Deferred>
+            <Deferred>{ featured(&progress, lang) }{ design(lang) }{ practice(lang) }</Deferred>
             <Deferred><LessonMap {lang} {progress} /></Deferred>
             <Deferred>{ other_pages(lang) }</Deferred>
             <KeepOffline />
@@ -116,6 +116,17 @@ fn design(lang: Lang) -> Html {
                 <a href={LessonRoute::start(DESIGN).hash()}>{ own.design_story }</a>
             </p>
             <a class="btn btn--primary btn--large" href={format!("#/{DESIGN}")}>{ own.design_open }{ icon(Sign::Onward) }</a>
+        </section>
+    }
+}
+
+fn practice(lang: Lang) -> Html {
+    let (own, address) = (HomeStrings::of(lang), LessonRoute::start("raft").hash_with(&format!("{PRACTICE}=1")));
+    html! {
+        <section class="home__practice" aria-labelledby="practice-title">
+            <div><h2 id="practice-title">{ own.practice }</h2><p>{ own.practice_note }</p></div>
+            { tile::picture(include_str!("../../../static/pictures/practice.svg"), lang) }
+            <a class="btn btn--large" href={address}>{ own.practice_open }{ icon(Sign::Onward) }</a>
         </section>
     }
 }

@@ -42,9 +42,10 @@ pub fn bar(prefs: &Prefs, props: &Props, on_help: &Callback<()>, skip: Html) -> 
                 }
             </nav>
             <div class="bar__tools">
-                if two { { language_button(prefs) } }
+                if two { { language_button(prefs, "language") } }
                 if let Some(more) = &props.more {
                     <Dropdown role="menu" class="btn btn--quiet btn--icon" face={icon(Sign::Pending)} label={MENU.get(prefs.lang())}>
+                        if two { { language_button(prefs, "menu-language") } }
                         { share }{ presenter }{ switches }{ more.clone() }
                     </Dropdown>
                 } else {
@@ -105,7 +106,7 @@ fn bar_button(sign: Sign, name: &'static str, pressed: Option<bool>, on_press: &
 }
 
 /// Switches to the other language, which it names in that language.
-fn language_button(prefs: &Prefs) -> Html {
+fn language_button(prefs: &Prefs, role: &'static str) -> Html {
     let settings = prefs.settings;
     let other = match settings.lang {
         Lang::En => Lang::Zh,
@@ -114,7 +115,7 @@ fn language_button(prefs: &Prefs) -> Html {
     let switch = prefs.set.reform(move |_: MouseEvent| Settings { lang: other, ..settings });
     html! {
         <button type="button" class="btn btn--quiet" lang={other.tag()} onclick={switch}
-            data-role="language">
+            data-role={role}>
             { icon(Sign::Language) }
             <span>{ Strings::of(other).language_name }</span>
         </button>

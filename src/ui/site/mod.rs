@@ -7,6 +7,7 @@ pub(super) mod manual;
 pub mod map;
 pub(super) mod my_story;
 pub mod offline;
+pub(super) mod practice_progress;
 pub mod progress;
 pub mod qr_code;
 pub mod share;

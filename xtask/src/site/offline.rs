@@ -62,7 +62,9 @@ fn check(file: &str, bytes: &[u8]) -> Option<String> {
 /// Whether the service worker fetches a file on a first visit to the lesson with this chunk: see `companions` there.
 pub fn is_fetched_ahead(file: &str, page: &Page, lesson: &str) -> bool {
     let texts = format!("text/{}.", lesson.replace('_', "-"));
-    kept(file, page) == Kept::AtOnce || file.starts_with(&texts)
+    kept(file, page) == Kept::AtOnce
+        || file.starts_with(&texts)
+        || page.file(&[lesson, plan::PRACTICE_OF].concat()) == Some(file)
 }
 
 fn kept(file: &str, page: &Page) -> Kept {

@@ -167,7 +167,7 @@ mod tests {
         assert_eq!(
             Vec::from_iter(own).join(" "),
             "lesson-consistent-hashing lesson-paxos lesson-raft lesson-retry lesson-voting \
-             netsplit-engine netsplit-kit netsplit-press netsplit-raft netsplit-testkit"
+             netsplit-engine netsplit-kit netsplit-practice netsplit-press netsplit-raft netsplit-testkit"
         );
         assert!(["engine", "kit", "raft"].iter().all(|it| CORE.contains(&&*format!("--package=netsplit-{it}"))));
     }

@@ -38,6 +38,7 @@ pub use layout::Layout;
 pub use marks::{DrawnMarks, Marks, Remedy, RemedyPlace};
 pub use naming::{mentions, plain_text};
 pub use partition::{Partition, Side, fence, intersection, sides};
+pub use pictogram::strokes;
 pub use staging::{Card, Ending, Plate, Staging, Trail};
 pub use svg::{joined, segment, within};
 pub use traffic::Courier;

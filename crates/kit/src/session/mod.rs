@@ -80,6 +80,8 @@ pub use play::log_reader::{LogReader, LogTable};
 #[doc(hidden)]
 pub use play::node_table::{NodeRow, TableView};
 pub use play::playable::Playable;
+#[doc(hidden)]
+pub use play::reader::{RecordHead, RunReader};
 pub use play::reading_clock::{ReadingClock, Viewing};
 pub use play::remedies::remedies;
 pub use play::side_by_side::SideBySide;
@@ -87,6 +89,8 @@ pub use play::side_by_side::SideBySide;
 pub use play::stored::StoredRun;
 pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
 pub use run::any_run::BRANCHES_MAX;
+#[doc(hidden)]
+pub use run::link::Shared;
 pub use run::link::{
     LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link, unseal_link,
 };

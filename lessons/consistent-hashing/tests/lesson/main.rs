@@ -4,6 +4,7 @@
 mod experiments;
 mod fuzz;
 mod placement;
+mod practice;
 mod stories;
 mod wipes;
 

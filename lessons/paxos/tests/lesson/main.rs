@@ -6,5 +6,6 @@ mod fuzz;
 mod logs;
 mod paper;
 mod plans;
+mod practice;
 
 testkit::lesson_tests!(lesson_paxos::ENTRY, lacks {});

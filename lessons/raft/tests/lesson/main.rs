@@ -8,6 +8,7 @@ mod logs;
 mod opening;
 mod paper;
 mod plans;
+mod practice;
 mod stories;
 mod why;
 

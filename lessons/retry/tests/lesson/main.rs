@@ -5,6 +5,7 @@ mod clocks;
 mod experiments;
 mod fuzz;
 mod jitter;
+mod practice;
 mod why;
 
 testkit::lesson_tests!(lesson_retry::ENTRY, lacks {});

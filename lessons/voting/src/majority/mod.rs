@@ -1,6 +1,6 @@
 //! The short lesson on N-modular redundancy.
 
-mod plates;
+pub mod plates;
 pub mod properties;
 pub mod view;
 mod words;

@@ -20,7 +20,8 @@ impl Worded for Majority {
         let chip = |value: &u32| (value.to_string(), tint(*value));
         kit::messages! { wanted, match message {
             Message::Input { input, .. } => Client Asks "x" "majority::compute" {Self::request(*input, wanted.lang())};
-            Message::Answer { value, .. } => Vote Answers "y" "majority/voter::on_answer" ("answer", "答案") + {chip(value)};
+            Message::Answer { round, value } => Vote Answers "y" "majority/voter::on_answer" ("answer", "答案") + {chip(value)},
+                ("answer {value}, for input {round}", "答案 {value}，针对输入 {round}");
             Message::Output { output: Output::Value(value), .. } => Client Answers "O" "majority/client::on_output"
                 ("output", "输出") + {chip(value)}, ("output: {value}", "输出：{value}");
             Message::Output { .. } => Client Answers "?" "majority/client::on_output"

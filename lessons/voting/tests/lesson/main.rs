@@ -6,6 +6,7 @@ mod experiments;
 mod fuzz;
 mod lost_output;
 mod paper;
+mod practice;
 mod three_generals;
 mod tracks;
 

@@ -19,7 +19,9 @@ pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
         return Vec::new();
     };
     let row = |title: Html, text: Html| html! { <div class="reader__row"><h3>{ title }</h3>{ text }</div> };
-    let explanations = prose.under("explain.").map(|(_, title, html)| row((*title).into(), prose_text(*html)));
+    let explanations = prose.under("explain.").map(|(id, title, html)| {
+        html! { <div id={place::id(id)} class="reader__row" tabindex="-1"><h3>{ *title }</h3>{ prose_text(*html) }</div> }
+    });
     let incident = prose.get("incident").map(|(title, html)| row(title.into(), prose_text(html)));
     let mistakes = prose.under("mistake.").map(|(id, title, html)| {
         let run = html! {

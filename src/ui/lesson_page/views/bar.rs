@@ -8,7 +8,7 @@ use crate::ui::column::tabs;
 use crate::ui::column::tracks::tracks_row_in;
 use crate::ui::model::act::Act;
 use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::modes::READING_TAB;
+use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::Ask;
 use crate::ui::stage::transport::transport_more;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// The dropdown under the lesson's title: the tabs (on a phone), the stories, and the current story's cards.
 pub fn picker(view: &View) -> Option<Html> {
-    let prose = view.player.prose()?;
+    let (prose, lesson) = (view.player.prose()?, view.player.run().borrow().about().id);
     let button = |label: AttrValue, ask: Ask| {
         html! { <button type="button" class="btn btn--quiet" onclick={view.on.ask.reform(move |_| ask)}>{ label }</button> }
     };
@@ -25,7 +25,7 @@ pub fn picker(view: &View) -> Option<Html> {
     });
     Some(html! {
         <>
-            <div class="picker__parts">{ for tabs(view.lang).map(|tab| button(tab.label, Ask::Tab(tab.id))) }</div>
+            <div class="picker__parts">{ for tabs(lesson, view.lang).into_iter().map(|tab| button(tab.label, Ask::Tab(tab.id))) }</div>
             { tracks_row_in(view.player.course().map(AsRef::as_ref), view.lang, &**view.player.run().borrow(), &view.on.act) }
             <ol class="picker__cards" aria-label={view.strings.story}>{ for cards }</ol>
         </>
@@ -35,6 +35,9 @@ pub fn picker(view: &View) -> Option<Html> {
 /// The lesson's items in the top bar's menu. On a phone they include the buttons that do not fit below the timeline.
 pub fn menu(view: &View) -> Html {
     let View { player, strings, .. } = view;
+    if player.modes().tab() == PRACTICE_TAB {
+        return Html::default();
+    }
     let checkbox = |class: &'static str, checked: bool, label: &'static str, set: fn(bool) -> Act| {
         let onchange = view.on.act.reform(move |_| set(!checked));
         html! { <label class={classes!("check", class)}><input type="checkbox" {checked} {onchange} /><span>{ label }</span></label> }

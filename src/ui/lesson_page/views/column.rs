@@ -1,6 +1,6 @@
 //! The text column beside the stage, and what can cover it: the inspector, or the card of a violated property.
 
-use super::{View, inspector, late_views, warnings};
+use super::{View, as_node, inspector, late_views, warnings};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::column::StoryColumn;
 use crate::ui::column::conditions::ConditionsQuery;
@@ -114,8 +114,11 @@ pub fn heading(view: &View) -> Html {
     html! { <>{ warnings }{ violation(view).filter(|_| !is_covered(view)) }</> }
 }
 
-/// The layer that covers the column with the violation, the inspector, or both.
+/// The layer that covers the column with the violation and the inspector, or with the caption of *See as this node*.
 pub fn cover(view: &View) -> Option<Html> {
+    if let Some(caption) = as_node::caption(view) {
+        return (!view.player.panels().has_caption()).then(|| html! { <div class="lesson__over">{ caption }</div> });
+    }
     let warnings = || (!view.player.panels().is_presenting()).then(|| warnings::about_run(view));
     is_covered(view).then(
         || html! { <div class="lesson__over">{ warnings() }{ violation(view) }{ inspector::inspector(view).unwrap_or_default() }</div> },

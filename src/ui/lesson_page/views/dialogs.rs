@@ -4,11 +4,12 @@ use super::{View, bar};
 use crate::session::export::export;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::browser::site_url;
+use crate::ui::browser::{classroom_url, site_url};
 use crate::ui::lesson_page::quiz::Quiz;
-use crate::ui::model::modes::TASKS_TAB;
-use crate::ui::model::player::Command;
+use crate::ui::model::act::Act;
+use crate::ui::model::modes::{PRACTICE_TAB, TASKS_TAB};
 use crate::ui::model::player::overlays::Overlay;
+use crate::ui::model::player::{Command, PageKind};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::OpenedRun;
 use crate::ui::site::hand_in::{HandIn, kept_runs};
@@ -18,6 +19,8 @@ use crate::ui::site::share::{Shared, share_dialog};
 use crate::ui::stage::menus::{Acting, LinksPanel, Popover, ScheduleDialog, Tray, partition_panel};
 use crate::ui::stage::pick::tag;
 use crate::ui::stage::picture::pictures;
+use crate::ui::widgets::copy_button::CopyButton;
+use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
 const TRAY_STYLE: &str = include_str!("../../../../static/tray.css");
@@ -48,6 +51,7 @@ fn dialog(view: &View, overlay: &Overlay) -> Option<Html> {
         Overlay::Schedule => html! {
             <ScheduleDialog nodes={view.snapshot.nodes.clone()} roles={run.borrow().roles()} on_inputs={&on.inject} on_close={&on.close} />
         },
+        Overlay::Share | Overlay::QrCode if view.player.modes().tab() == PRACTICE_TAB => share_question(view, overlay),
         Overlay::Share => {
             let buttons =
                 html! { <>{ pictures(lang, &**run.borrow()) }<p>{ bar::add_to_my_story_button(view, "btn") }</p></> };
@@ -65,6 +69,21 @@ fn dialog(view: &View, overlay: &Overlay) -> Option<Html> {
     })
 }
 
+/// In the tab *Practice*, the page's own address names the question.
+fn share_question(view: &View, overlay: &Overlay) -> Html {
+    let View { on, lang, strings, .. } = *view;
+    let address = site_url::of_lesson(view.player.run().borrow().about().id, lang) + &site_url::asked();
+    if *overlay == Overlay::QrCode {
+        return code_dialog(strings, &Shared { address: Ok(address.into()), ..shared_moment(view) }, &on.close);
+    }
+    html! {
+        <Dialog title={strings.more().share_question} on_close={&on.close}>
+            <p><CopyButton label={strings.more().copy_question} text={classroom_url::for_others(&address)} {lang} /></p>
+            <p><button type="button" class="btn" onclick={view.send(Act::Code)}>{ strings.more().question_code }</button></p>
+        </Dialog>
+    }
+}
+
 fn menu_context(view: &View) -> Acting {
     Acting {
         on_open: view.on.command.reform(Command::Open),
@@ -77,6 +96,7 @@ fn menu_context(view: &View) -> Acting {
         staging: view.staging.clone(),
         lang: view.lang,
         task: visible_task_text(view).unwrap_or_default(),
+        offers_see_as: view.player.page() == PageKind::Lesson,
     }
 }
 

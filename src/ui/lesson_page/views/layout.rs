@@ -11,7 +11,7 @@ use crate::ui::column::tracks::running_track;
 use crate::ui::lesson_page::tools_chunk::TOOLS_SLOT;
 use crate::ui::lesson_page::{LessonPage, Msg};
 use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::modes::READING_TAB;
+use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::site::shell::Shell;
@@ -43,11 +43,13 @@ pub fn page(page: &LessonPage, route: &LessonRoute) -> Html {
 
 fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
     let player = view.player;
+    let is_practice = player.modes().tab() == PRACTICE_TAB;
     let class = classes!(
         "lesson",
         player.panels().presents_column().then_some("lesson--story"),
         player.is_free().then_some("lesson--free"),
         (player.modes().tab() == READING_TAB).then_some("lesson--reading"),
+        is_practice.then_some("lesson--practice"),
         player.modes().is_autoplay().then_some("lesson--alive")
     );
     let subtitle = running_track(&**player.run().borrow()).map(|story| AttrValue::Static(story.title.get(view.lang)));
@@ -62,9 +64,13 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
             on_share={&view.on.share} presenter={player.panels().is_presenting()} on_presenter={&view.on.toggle_presenter}>
             { column::column(view) }
             { view.late(|views| views.column_cover) }
-            { stage::with_tools(view, stage) }
-            { strip::strip(view) }
-            <Deferred>{ dock::dock(view) }</Deferred>
+            if player.panels().viewpoint().is_some() {
+                { view.late(|views| views.as_node) }
+            } else if !is_practice {
+                { stage::with_tools(view, stage) }
+                { strip::strip(view) }
+            }
+            if !is_practice { <Deferred>{ dock::dock(view) }</Deferred> }
             { late_views().map(|views| (views.overlays)(view, page)).unwrap_or_default() }
             if !page.queue.is_empty() {
                 { view.loading_over_page(&[Chunk::Actions], &view.on.message.reform(|()| Msg::DropQueue)) }
@@ -111,5 +117,7 @@ pub fn overlays(view: &View) -> Html {
 }
 
 pub fn live_region(view: &View) -> Html {
-    html! { <Live key={view.lang.tag()} text={view.player.outbox().announcement().to_owned()} /> }
+    // Announcements tell of the whole run, which one node does not see.
+    let text = if view.player.panels().viewpoint().is_some() { "" } else { view.player.outbox().announcement() };
+    html! { <Live key={view.lang.tag()} text={text.to_owned()} /> }
 }

@@ -1,5 +1,6 @@
 //! Draws a run. Each view is a function of a [`View`], through which it can read the player and send commands.
 
+mod as_node;
 mod bar;
 mod column;
 pub mod dialogs;
@@ -101,6 +102,7 @@ pub struct LateViews {
     play_panel: Draw,
     tool_bar: Draw,
     stage_foot: Draw,
+    as_node: Draw,
     large_figure: Draw,
     above_timeline: Draw,
     again_button: Draw,
@@ -124,6 +126,7 @@ pub static LATE_VIEWS: LateViews = LateViews {
     play_panel: play_panel::play_panel,
     tool_bar: stage::tool_bar,
     stage_foot: stage::foot,
+    as_node: |view| as_node::picture(view).unwrap_or_default(),
     large_figure: |view| strip::large_figure(view).unwrap_or_default(),
     above_timeline: strip::above_timeline,
     again_button: |view| dock::again_button(view).unwrap_or_default(),

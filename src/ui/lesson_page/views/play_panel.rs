@@ -13,6 +13,9 @@ use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 pub fn play_panel(view: &View) -> Html {
+    if view.player.panels().viewpoint().is_some() {
+        return Html::default();
+    }
     if !view.player.is_free() {
         return html! { <div class="play play--story">{ outcome(view) }{ consequences(view) }{ undo_and_repair(view) }</div> };
     }

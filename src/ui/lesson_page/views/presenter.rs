@@ -10,7 +10,7 @@ use crate::ui::column::predict::standing;
 use crate::ui::column::story::{Showing, sentences};
 use crate::ui::lesson_page::remote::Remote;
 use crate::ui::model::act::Act;
-use crate::ui::model::modes::{Mode, STORY_TAB};
+use crate::ui::model::modes::{Mode, PRACTICE_TAB, STORY_TAB};
 use crate::ui::model::player::LessonModel;
 use crate::ui::model::player::cards::{self, INTRODUCTION};
 use crate::ui::model::player::questions::NO_OPTION;
@@ -21,6 +21,9 @@ use yew::prelude::*;
 pub const STYLE: &str = include_str!("../../../../static/hall.css");
 
 pub fn presenter(view: &View, model: &LessonModel) -> Html {
+    if view.player.modes().tab() == PRACTICE_TAB {
+        return html! { <Awake /> };
+    }
     // Without a caption, the text column has the title, the warning and the question.
     let has_caption = view.player.panels().has_caption();
     html! {
@@ -40,6 +43,9 @@ pub fn presenter(view: &View, model: &LessonModel) -> Html {
 /// The caption shows the first available of: a shared link's note, the last act's explanation, and the story's card.
 pub fn caption(view: &View) -> Option<Html> {
     let player = view.player;
+    if let Some(caption) = super::as_node::caption(view) {
+        return player.panels().has_caption().then_some(caption);
+    }
     if let Some(note) = player.note() {
         return Some(html! { <q>{ note }</q> });
     }

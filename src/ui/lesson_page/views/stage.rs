@@ -42,14 +42,22 @@ pub fn with_tools(view: &View, stage: Html) -> Html {
     )
 }
 
-pub fn tool_bar(view: &View) -> Html {
-    let sandbox = view.player.sandbox();
+pub fn styles() -> Html {
     html! {
         <>
             <Sheet css={PLAY_STYLE} />
             <Sheet css={PLAYGROUND_STYLE} />
             <Sheet css={FOOT_STYLE} />
             <Sheet css={ACCOUNT_STYLE} />
+        </>
+    }
+}
+
+pub fn tool_bar(view: &View) -> Html {
+    let sandbox = view.player.sandbox();
+    html! {
+        <>
+            { styles() }
             if view.player.is_free() { <ToolBar tool={sandbox.tool()} has_hint={sandbox.shows_tool_hint()} on={&view.on.play} /> }
         </>
     }

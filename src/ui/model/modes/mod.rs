@@ -29,10 +29,17 @@ pub const BUILD_TAB: &str = "build";
 pub const MEASURE_TAB: &str = "measure";
 /// The tab with explanations and sources.
 pub const READING_TAB: &str = "more";
+/// The tab with questions, which have runs of their own.
+pub const PRACTICE_TAB: &str = "practice";
 
-/// Whether the run under a tab is not the story's. The reading goes with any run.
+/// Whether a tab takes the whole page. It goes with any run, and has its own keys.
+pub fn hides_stage(tab: &str) -> bool {
+    tab == READING_TAB || tab == PRACTICE_TAB
+}
+
+/// Whether the run under a tab is not the story's.
 pub fn is_learners_tab(tab: &str) -> bool {
-    tab != STORY_TAB && tab != READING_TAB
+    tab != STORY_TAB && !hides_stage(tab)
 }
 
 /// Who moves a run.
@@ -182,7 +189,7 @@ impl Modes {
         let has_words =
             shown.watched().is_some() || shown.owner() == Owner::Learner && !shown.is_own() && shown.is_at_card();
         match (tab, shown.mode) {
-            (READING_TAB, _) => {}
+            (READING_TAB | PRACTICE_TAB, _) => {}
             (STORY_TAB, _) if has_words => {}
             (STORY_TAB, _) => _ = self.switch_to(Owner::Story),
             (_, Mode::Story) if is_brought => self.take_over(),

@@ -7,17 +7,18 @@ use super::presenter::Presenter;
 use super::{Ask, Command, LessonModel, PageKind, Platform, RunPlayer, playground, switching};
 use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
-use crate::lessons::{Opening, stories};
+use crate::lessons::{Opening, practice, stories};
 use crate::session::{Params, Session, asked_rule};
-use crate::ui::model::modes::{Modes, READING_TAB};
-use crate::ui::model::route::{CARD, LessonRoute, READ, asked, asked_story, asks_playground};
+use crate::ui::model::modes::{Modes, PRACTICE_TAB, READING_TAB};
+use crate::ui::model::route::{CARD, LessonRoute, PRACTICE, READ, asked, asked_story, asks_playground};
 use crate::ui::model::stories::task_params;
 use crate::ui::model::walk::{place_of, walk_to};
 use std::rc::Rc;
 
 /// Whether an address names only the lesson, and no run, task or place in it. Only then may the lesson autoplay.
 pub fn names_only_lesson(route: &LessonRoute, address: &str) -> bool {
-    let names_place = asks_playground(address) || asked(address, CARD).or(asked(address, READ)).is_some();
+    let names_place =
+        asks_playground(address) || [CARD, READ, PRACTICE].iter().any(|key| asked(address, key).is_some());
     !(names_place || route.brings_run() || route.embed || route.task.is_some() || story_index(route, address).is_some())
 }
 
@@ -90,6 +91,13 @@ impl LessonModel {
         }
         if route.show.is_some() {
             player.request_all_prose();
+        }
+        // The tab *Practice* is in the address for as long as it is open, so this holds after a reload too.
+        if asked(address, PRACTICE).is_some() && !route.embed {
+            if practice::IDS.contains(&&*route.id) {
+                return self.command(Command::Ask(Ask::Tab(PRACTICE_TAB)));
+            }
+            player.outbox.notify(NoticeKind::Info, player.strings().actions().no_practice);
         }
         if is_restored {
             return;

@@ -111,7 +111,7 @@ fn dispatch_act(player: &mut RunPlayer, act: Act) {
         Act::NewSeed => switching::restart(player, Some((player.platform.random_seed)())),
         Act::Return => switching::return_to_previous_run(player),
         Act::Adopt(address) => switching::adopt(player, address),
-        Act::Inside if player.page == PageKind::Embedded => {}
+        Act::Inside if player.page == PageKind::Embedded || player.panels.viewpoint().is_some() => {}
         Act::Inside => toggle_inspector(player),
         Act::Why(event) => {
             player.panels.show_causes(player.run.borrow().why(event, player.lang));
@@ -133,6 +133,7 @@ fn dispatch_play_act(player: &mut RunPlayer, act: PlayAct) {
         PlayAct::ReadingSpeed => player.clock.choose_speed(None),
         PlayAct::Wait => player.clock.pause_for_choice(),
         PlayAct::SkipTo(at) => player.clock.run_to(Target::Time(at)),
+        PlayAct::SeeAs(node) => switching::see_as(player, node),
         PlayAct::Skip => skip::skip(player),
         PlayAct::Tray => acts::toggle_tray(player),
         PlayAct::Await(awaited) => acts::arm_fault(player, awaited),

@@ -14,7 +14,7 @@ use super::presenter::Presenter;
 use super::questions::NO_OPTION;
 use super::{Ask, Command, PageKind, RunPlayer, acts, cards, frames, seeking, story, switching};
 use crate::ui::model::act::Act;
-use crate::ui::model::modes::{MEASURE_TAB, PLAY_TAB, READING_TAB, STORY_TAB};
+use crate::ui::model::modes::{MEASURE_TAB, PLAY_TAB, PRACTICE_TAB, READING_TAB, STORY_TAB, hides_stage};
 use crate::ui::model::onward::{Next, Question, Situation};
 
 pub struct LessonModel {
@@ -52,7 +52,7 @@ impl LessonModel {
         }
     }
 
-    /// Leaves a lecture's slide or the tab *Reading*, both of which hide the stage, if the command needs the stage.
+    /// Leaves a lecture's slide or a tab that hides the stage, if the command needs the stage.
     fn uncover_stage_for(&mut self, command: &Command) {
         use Act::{Inside, Presenter, Questions, Share, Step, StepBack, Stops, Story};
         if matches!(command, Command::Play(_) | Command::Act(Step | StepBack | Inside | Story | Presenter)) {
@@ -60,10 +60,11 @@ impl LessonModel {
         }
         let needs_stage = match command {
             Command::Act(Share | Questions(_) | Stops(_)) => false,
+            Command::Act(Presenter | Act::Code) if self.player.modes.tab() == PRACTICE_TAB => false,
             Command::Act(_) | Command::Request(_) => command.works_with_run(),
             _ => false,
         };
-        if needs_stage && self.player.modes.tab() == READING_TAB {
+        if needs_stage && hides_stage(self.player.modes.tab()) {
             let tab = if self.player.is_free() { PLAY_TAB } else { STORY_TAB };
             switching::show_tab(&mut self.player, tab);
             self.player.refresh();
@@ -229,7 +230,7 @@ impl LessonModel {
                 player.panels.show_measurements();
                 player.outbox.focus(Focus::Measurements);
             }
-            Ask::Tab(READING_TAB) => self.show_reading_tab(),
+            Ask::Tab(tab) if hides_stage(tab) => self.show_tab_without_stage(tab),
             Ask::Tab(tab) => switching::show_tab(player, tab),
             Ask::Turn(index) => self.show_card(index),
             // Plays from the previous card to this one again.
@@ -242,16 +243,16 @@ impl LessonModel {
         }
     }
 
-    /// Shows the tab *Reading*. It hides the stage, so this pauses the run and leaves presenter mode.
-    fn show_reading_tab(&mut self) {
+    /// Pauses the run behind such a tab. *Reading* also leaves presenter mode.
+    fn show_tab_without_stage(&mut self, tab: &'static str) {
         // End autoplay first: its run is not saved, so a reload would not return to this tab.
         self.start_story();
-        if self.player.panels.is_presenting() {
-            self.presenter.leave_slide();
+        self.presenter.leave_slide();
+        if self.player.panels.is_presenting() && tab == READING_TAB {
             self.player.present(false);
         }
         self.player.clock.pause(Resume::Manually);
-        switching::show_tab(&mut self.player, READING_TAB);
+        switching::show_tab(&mut self.player, tab);
     }
 
     /// Shows a card's text. If the run has already reached that card, it also seeks to the card's step.

@@ -1,6 +1,7 @@
 //! Which panels are shown beside the stage. The inspector is the panel *Look inside*.
 
 use crate::session::EventRow;
+use crate::sim::NodeId;
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -15,6 +16,8 @@ pub struct Panels {
     causes: Rc<[EventRow]>,
     /// Whether the learner wants the table of the servers' logs. `None` until they have chosen.
     wants_logs: Option<bool>,
+    /// The node of *See as this node*, whose picture replaces the stage.
+    viewpoint: Option<NodeId>,
 }
 
 impl Panels {
@@ -45,6 +48,14 @@ impl Panels {
 
     pub fn wants_logs(&self) -> Option<bool> {
         self.wants_logs
+    }
+
+    pub fn viewpoint(&self) -> Option<NodeId> {
+        self.viewpoint
+    }
+
+    pub fn see_as(&mut self, node: Option<NodeId>) {
+        self.viewpoint = node;
     }
 
     /// Enters or leaves presenter mode, with all panels closed.

@@ -8,6 +8,7 @@ use super::outbox::{Effect, Focus, NoticeKind};
 use super::overlays::Overlays;
 use super::{RunPlayer, playground, seeking, skip};
 use crate::lessons::living_run as new_autoplay_run;
+use crate::sim::NodeId;
 use crate::ui::model::modes::{Event, Mode, Modes, PLAY_TAB, TASKS_TAB};
 use crate::ui::model::route::Route;
 use crate::ui::model::run::cell;
@@ -34,9 +35,10 @@ impl RunPlayer {
     }
 }
 
-/// Whether a violation pauses the run. It never does in a playground, which must play on to show its outcomes.
+/// Whether a violation pauses the run. It never does in a playground, which must play on to show its outcomes,
+/// nor for a node that cannot see it.
 pub fn pauses_at_violations(player: &RunPlayer) -> bool {
-    player.stops_at_violations && player.modes.playground().is_none()
+    player.stops_at_violations && player.modes.playground().is_none() && player.panels.viewpoint().is_none()
 }
 
 /// Tells the shown run whether to pause at questions and at violations.
@@ -74,6 +76,14 @@ pub fn switch(player: &mut RunPlayer, event: Event) {
     let is_restart = matches!(event, Event::Restart(..));
     let is_return = matches!(event, Event::Return);
     let was_stopped_by_hand = player.modes.shown().is_started_by_run_button && player.clock.resumes(Resume::Manually);
+    let ends_viewpoint = match &event {
+        Event::Restart(params, _) => params != player.run.borrow().params(),
+        other => matches!(other, Event::Tab(_) | Event::Return),
+    };
+    if ends_viewpoint && player.panels.viewpoint().is_some() {
+        player.panels.see_as(None);
+        apply_interruptions(player);
+    }
     let result = player.modes.step(event);
     let is_other_run = !Rc::ptr_eq(&player.run, &player.modes.shown_run());
     if is_other_run {
@@ -128,6 +138,21 @@ pub fn take_over(player: &mut RunPlayer) {
     if !player.is_free() {
         switch(player, Event::TakeOver);
     }
+}
+
+/// Plays the run as one node sees it, or with `None` shows everything again.
+pub fn see_as(player: &mut RunPlayer, node: Option<NodeId>) {
+    player.overlays.close();
+    if node.is_some() {
+        take_over(player);
+        player.panels.show_inspector(false);
+        if !(player.platform.prefers_reduced_motion)() {
+            player.clock.run();
+        }
+    }
+    player.panels.see_as(node);
+    apply_interruptions(player);
+    player.outbox.focus(Focus::TrayButton);
 }
 
 pub fn show_tab(player: &mut RunPlayer, tab: &'static str) {

@@ -141,7 +141,7 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
 fn is_needed(file: &str, syllabus: &Syllabus, told: &[&str]) -> bool {
     let (folder, name) = file.rsplit_once('/').unwrap_or(("", file));
     let stem = match name.strip_suffix(".wasm").and_then(|name| name.rsplit_once('-')) {
-        Some((chunk, _)) => chunk.strip_suffix("-lab").unwrap_or(chunk),
+        Some((chunk, _)) => chunk.strip_suffix("-lab").or(chunk.strip_suffix("-practice")).unwrap_or(chunk),
         None => name.split('.').next().unwrap_or(name),
     };
     match chunks::known_id(if stem == "designer" { DESIGN } else { stem }) {

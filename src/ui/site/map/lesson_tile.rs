@@ -5,8 +5,10 @@ use crate::i18n::{Lang, fill};
 use crate::lessons;
 use crate::session::About;
 use crate::strings::HomeStrings;
+use crate::ui::model::practice::round::QUESTIONS;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::story_progress::{Standing, StoryId, StoryProgress};
+use crate::ui::site::practice_progress::best_score;
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::story_progress::address;
 use crate::ui::site::tile::{Tile, fetch_ahead};
@@ -30,6 +32,11 @@ pub fn lesson_tile(about: &'static About, progress: &StoryProgress, lang: Lang) 
             if let Some(count) = solved {
                 <p class="tile__foot tile__foot--good">
                     { icon(Sign::Holds) }{ fill(HomeStrings::of(lang).solved_count, &[&count.to_string()]) }
+                </p>
+            }
+            if let Some(score) = best_score(id) {
+                <p class={classes!("tile__foot", (score == QUESTIONS).then_some("tile__foot--good"))} data-role="best-round">
+                    { fill(HomeStrings::of(lang).best_round, &[&score.to_string(), &QUESTIONS.to_string()]) }
                 </p>
             }
             { stories(about, progress, lang) }

@@ -37,6 +37,8 @@ pub struct Acting {
     pub lang: Lang,
     /// What the reader can see of their task. The acts that it names come first.
     pub task: &'static str,
+    /// Whether the page can show the run as one node sees it.
+    pub offers_see_as: bool,
 }
 
 impl Acting {

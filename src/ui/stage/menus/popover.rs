@@ -5,7 +5,9 @@ use super::link_menu::LinkActs;
 use super::model::{Group, Kind};
 use super::words;
 use crate::scene::decimal;
+use crate::strings::PlayStrings;
 use crate::ui::browser::focus::focus;
+use crate::ui::model::free_play_act::PlayAct;
 use crate::ui::stage::{Pick, element_of};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -54,6 +56,13 @@ pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
             </header>
             <div class="menu__quick">{ acting.usual_acts(&menu) }</div>
             { rest }
+            if let (Pick::Node(node), true) = (*pick, acting.offers_see_as) {
+                <div class="menu__group">
+                    <button type="button" class="btn" data-role="see-as" onclick={acting.on_play.reform(move |_| PlayAct::SeeAs(Some(node)))}>
+                        { PlayStrings::of(acting.lang).see_as }
+                    </button>
+                </div>
+            }
         </div>
     }
 }

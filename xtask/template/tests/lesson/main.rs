@@ -4,6 +4,8 @@
 use lesson_my_protocol::MyProtocolLesson as This;
 use lesson_my_protocol::protocol::Note;
 
+mod practice;
+
 testkit::lesson_tests!(lesson_my_protocol::ENTRY, lacks { Rules: "it has only one variant" });
 
 #[test]

@@ -125,6 +125,10 @@ pub trait Picture: Lesson {
     /// hardware clock, which would contradict a clock that the protocol has corrected.
     const SHOWS_CLOCKS: bool = false;
 
+    /// The names of the State tab's rows that a node cannot know, because they read other nodes, the network or the true
+    /// time. `"role"` stands for its role. *See as this node* hides them.
+    const OBSERVED: &'static [&'static str] = &[];
+
     /// The node positions, one per node. The stage stretches them for nodes that are in no zone. The default
     /// is a ring, which is enough for a lesson whose zones hold all its nodes.
     fn places(params: &Params) -> Vec<Place> {

@@ -4,6 +4,7 @@ pub(super) mod in_flight;
 pub(super) mod log_reader;
 pub(super) mod node_table;
 pub(super) mod playable;
+pub(super) mod reader;
 pub(super) mod reading_clock;
 pub(super) mod remedies;
 pub(super) mod side_by_side;

@@ -65,6 +65,7 @@ pub(super) struct Facts {
     pub zones: fn(&Params, Lang) -> Vec<Zone>,
     pub table: fn(&Params) -> Option<&'static NodeTable>,
     pub without: &'static [Without],
+    pub observed: &'static [&'static str],
     /// The tasks, none of them solved.
     pub tasks: Vec<TaskView>,
 }
@@ -180,6 +181,10 @@ impl AnyRun {
 
     pub(crate) fn table(&self) -> Option<&'static NodeTable> {
         (self.facts.table)(&self.params)
+    }
+
+    pub(crate) fn observed(&self) -> &'static [&'static str] {
+        self.facts.observed
     }
 
     pub(crate) fn has_rows(&self) -> bool {

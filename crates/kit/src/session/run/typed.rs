@@ -97,6 +97,7 @@ impl<L: Taught> Run<L> {
             zones: L::zones,
             table: L::table,
             without: L::WITHOUT,
+            observed: L::OBSERVED,
             tasks,
         };
         let trace = Box::new(trace::Typed::<L>(Records::new()));

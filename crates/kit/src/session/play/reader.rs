@@ -1,0 +1,83 @@
+//! Reads single records and nodes of a run, for views that show only a part of it.
+
+use crate::board::Plate;
+use crate::scene::{Capsule, Tint};
+use crate::session::api::session::Session;
+use crate::session::lesson::declarations::NodeView;
+use crate::session::run::any_run::AnyRun;
+use engine::i18n::Lang;
+use engine::internal::words::Told;
+use engine::sim::{Micros, NodeId, Power, RecordId};
+
+/// A run, as of its present step.
+#[derive(Copy, Clone)]
+pub struct RunReader<'a>(&'a AnyRun);
+
+/// A record without its content: see [`engine::sim::Record`].
+#[derive(Copy, Clone)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct RecordHead {
+    pub id: RecordId,
+    pub step: u32,
+    pub at: Micros,
+    pub node: Option<NodeId>,
+    pub cause: Option<RecordId>,
+}
+
+impl<'a> RunReader<'a> {
+    /// `None` for a session that the kit did not make.
+    pub fn of(run: &'a dyn Session) -> Option<Self> {
+        AnyRun::of(run).map(Self)
+    }
+
+    /// The records so far.
+    pub fn records(self) -> impl DoubleEndedIterator<Item = RecordHead> + 'a {
+        let heads = self.0.trace().range(0, self.0.state.at.records);
+        heads.map(|it| RecordHead { id: it.id, step: it.step, at: it.at, node: it.node, cause: it.cause })
+    }
+
+    /// The content of a record.
+    pub fn content(self, id: RecordId, lang: Lang) -> Option<Told<'a>> {
+        self.0.state.world.content(self.0.trace(), id, lang)
+    }
+
+    /// The label and the colour of the message that a record sent, delivered or lost.
+    pub fn label(self, id: RecordId, lang: Lang) -> Option<(Capsule, Tint)> {
+        let trace = self.0.trace();
+        let capsule = trace.capsule(id, lang).or_else(|| trace.says(id, lang).map(Capsule::new))?;
+        Some((capsule, trace.glyph(id)?.tint))
+    }
+
+    /// Whether that message is periodic.
+    pub fn is_periodic(self, id: RecordId) -> bool {
+        self.0.trace().is_periodic(id)
+    }
+
+    /// A node's name.
+    pub fn name(self, node: NodeId) -> String {
+        self.0.state.world.name(node)
+    }
+
+    /// Whether a node runs.
+    pub fn power(self, node: NodeId) -> Power {
+        self.0.state.world.condition(node).map_or(Power::Off, |it| it.power)
+    }
+
+    /// A node's role and plate, as the stage shows them. They may tell of other nodes.
+    pub fn plate(self, node: NodeId, lang: Lang) -> (String, Plate) {
+        let world = &self.0.state.world;
+        let plate = Plate { kind: world.kind(node, lang), facts: world.facts(node, lang).unwrap_or_default() };
+        (world.glance(node, lang).role, plate)
+    }
+
+    /// A node's State tab, without [what only an observer knows](crate::session::Picture::OBSERVED).
+    pub fn own_state(self, node: NodeId, lang: Lang) -> NodeView {
+        let mut view = self.0.state.world.inspect(node, lang);
+        view.rows.retain(|row| !self.0.observed().contains(&row.name));
+        if self.0.observed().contains(&"role") {
+            view.role.clear();
+        }
+        view
+    }
+}

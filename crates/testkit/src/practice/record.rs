@@ -1,0 +1,167 @@
+//! Fills a pool. Stored moments stay as they are, so an id keeps its meaning.
+
+use super::run::{Plan, Run, classify, digest};
+use super::search::{Generator, pick};
+use super::twins::Claim;
+use engine::i18n::Lang;
+use engine::sim::Random;
+use practice::{Answer, CANNOT_TELL, Field, KindInfo, Marked, Practice};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The fewest moments of a case and of a pool, the size at which a balanced pool is full, and its largest size.
+pub const CASE_MIN: usize = 5;
+pub const POOL_MIN: usize = 20;
+const POOL_FULL: usize = 36;
+pub const POOL_MAX: usize = 60;
+
+const RUNS: u64 = 1_500;
+/// How many different moments are kept to choose from, for each case and answer.
+const CANDIDATES_MAX: usize = 150;
+const TWIN_TRIES: u64 = 240;
+
+/// What a pool is balanced by.
+#[derive(Clone)]
+struct Traits {
+    json: String,
+    /// The JSON without the numbers of nodes, since other names alone make a poor new question.
+    shape: String,
+    case: usize,
+    answer: Answer,
+    /// The index of the right option, if the options keep their order.
+    position: Option<usize>,
+}
+
+impl Traits {
+    fn of(kind: &KindInfo, marked: &Marked) -> Self {
+        let (json, (case, answer), prompt) = (marked.given.json(), classify(kind, marked), marked.given.ask(Lang::En));
+        let letters = json.chars().zip(json.chars().skip(1));
+        let shape = letters.filter(|(before, it)| !(before.is_uppercase() && it.is_numeric())).map(|it| it.1).collect();
+        let position = prompt.options.iter().position(|it| prompt.is_ordered && answer.ids == [it.id.clone()]);
+        Self { json, shape, case, answer, position }
+    }
+}
+
+#[derive(Clone)]
+struct Candidate {
+    traits: Traits,
+    plan: Plan,
+    variation: u8,
+    generator: usize,
+}
+
+/// The pool of one kind, while it is being filled.
+pub struct Recorder<'a> {
+    pub practice: &'a Practice,
+    pub kind: usize,
+    pub generators: Vec<Generator>,
+}
+
+impl Recorder<'_> {
+    /// The lines to add after the `stored` questions.
+    pub fn new_lines(&self, stored: &[Marked]) -> String {
+        let kind = &self.practice.kinds[self.kind];
+        let mut pool = Vec::from_iter(stored.iter().map(|it| Traits::of(kind, it)));
+        let mut lines = String::new();
+        let mut candidates = self.candidates(pool.iter().map(|it| it.json.clone()).collect());
+        for (index, case) in kind.cases.iter().enumerate() {
+            let count = candidates.iter().filter(|it| it.traits.case == index).count();
+            println!("{}/{}: {count} candidates", kind.id, case.id);
+        }
+        while let Some(index) = most_needed(&pool, &candidates) {
+            let candidate = candidates.remove(index);
+            let Some((marked, links)) = self.prove(&candidate) else { continue };
+            let Candidate { traits, variation, .. } = candidate;
+            let (number, case) = (pool.len() + 1, kind.cases[traits.case].id);
+            if pool.iter().all(|it| it.case != traits.case) {
+                println!("\n{}/{number} ({case})\n{}", kind.id, in_words(&marked, &traits.answer));
+            }
+            lines += &format!("{} {number} {case} {variation} {} {links}\n", kind.id, digest(&marked));
+            pool.push(traits);
+        }
+        lines
+    }
+
+    /// Every second run continues an earlier one from near a moment. All cases get equal turns, which favours rare ones.
+    fn candidates(&self, mut seen: BTreeSet<String>) -> Vec<Candidate> {
+        let kind = &self.practice.kinds[self.kind];
+        let mut groups: BTreeMap<(usize, Answer), Vec<Candidate>> = BTreeMap::new();
+        let (random, sampling) = (&mut Random::stream(0, 0), &mut Random::stream(0, 1));
+        for seed in 0..RUNS {
+            let mut generator = random.below(self.generators.len() as u64) as usize;
+            let mut start = Plan { seed, ..self.generators[generator].opening.clone() };
+            let group = pick(&Vec::from_iter(groups.values()), random).filter(|_| seed % 2 == 1);
+            if let Some(earlier) = group.and_then(|group| pick(group, random)) {
+                (generator, start) = (earlier.generator, earlier.plan);
+                start.end.0 = random.between(start.end.0 / 2, start.end.0);
+                start.end = start.end.max(self.generators[generator].opening.end);
+                start.acts.retain(|(at, _)| *at <= start.end);
+            }
+            self.generators[generator].play(self.practice, start, random, &mut |run| {
+                for variation in 0..kind.variations {
+                    let marked = run.simulation.mark(self.kind, variation, Lang::En);
+                    let Some(marked) = marked.filter(|it| seen.insert(it.given.json())) else { continue };
+                    let traits = Traits::of(kind, &marked);
+                    let group = groups.entry((traits.case, traits.answer.clone())).or_default();
+                    let place = sampling.between(0, group.len() as u64) as usize;
+                    group.insert(place, Candidate { traits, plan: run.so_far(), variation, generator });
+                    if group.len() > CANDIDATES_MAX {
+                        let longest = (0..group.len()).max_by_key(|it| group[*it].plan.acts.len());
+                        group.remove(longest.unwrap_or(0));
+                    }
+                }
+            });
+        }
+        // Of equally needed candidates the first is taken, which must not favour an answer.
+        let mut all = Vec::from_iter(groups.into_values().flatten());
+        all.sort_by_cached_key(|_| sampling.below(u64::MAX));
+        all
+    }
+
+    /// Shrinks a candidate, and gives its links. `None` if it needs a twin, and none is found.
+    fn prove(&self, candidate: &Candidate) -> Option<(Marked, String)> {
+        let (practice, kind, variation) = (self.practice, self.kind, candidate.variation);
+        let mark = |run: &Run| run.simulation.mark(kind, variation, Lang::En);
+        let is_same = |run: &Run| mark(run).is_some_and(|it| it.given.json() == candidate.traits.json);
+        let run = Run::new(practice, candidate.plan.clone()).find(&is_same)?.shrunk(practice, &is_same);
+        let mut links = run.link(practice);
+        if candidate.traits.answer.has(CANNOT_TELL) {
+            let claim = Claim { practice, run: &*run.simulation, plan: run.so_far(), kind, variation };
+            links = links + " " + &claim.find_twin(&self.generators, TWIN_TRIES)?.link(practice);
+        }
+        Some((mark(&run)?, links))
+    }
+}
+
+/// The candidate that a pool lacks most: of a case with too few moments, or else with the rarest answer.
+fn most_needed(pool: &[Traits], candidates: &[Candidate]) -> Option<usize> {
+    let count = |is_alike: &dyn Fn(&Traits) -> bool| pool.iter().filter(|it| is_alike(it)).count();
+    let guessable = |of: &Traits| {
+        count(&|it| it.answer == of.answer).max(count(&|it| of.position.is_some() && it.position == of.position))
+    };
+    let rank = |of: &Traits| {
+        let in_case = count(&|it| it.case == of.case);
+        (in_case >= CASE_MIN, guessable(of), in_case, count(&|it| it.shape == of.shape))
+    };
+    let ((has_case, alike, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
+    let commonest = pool.iter().map(guessable).max().unwrap_or(0);
+    let is_needed = match pool.len() {
+        ..POOL_MIN => true,
+        size @ POOL_MIN..POOL_FULL => alike * 2 <= size,
+        size => alike < commonest && commonest * 3 > size,
+    };
+    (pool.len() < POOL_MAX && (!has_case || is_needed)).then_some(index)
+}
+
+/// A question for its author to read.
+fn in_words(marked: &Marked, answer: &Answer) -> String {
+    let prompt = marked.given.ask(Lang::En);
+    let fields = |fields: &[Field]| {
+        let values = |field: &Field| kit::joined(field.values.iter().map(|it| it.words.clone()), " | ");
+        kit::joined(fields.iter().map(|it| format!("{}: {}", it.label, values(it))), "; ")
+    };
+    let options =
+        prompt.options.iter().map(|it| format!("[{}] {}", if answer.has(&it.id) { 'x' } else { ' ' }, it.text));
+    let reason = marked.given.explanation(answer, Lang::En).reason;
+    let heading = format!("{} {}", prompt.situation, prompt.question);
+    [heading, fields(&prompt.state), fields(&prompt.event), kit::joined(options, " "), reason].join("\n")
+}

@@ -1,0 +1,90 @@
+//! Searches for a twin: a run that is the same to one node, in which a claim's truth differs. Finding none proves nothing.
+
+use super::run::{Plan, Run};
+use super::search::{Generator, pick};
+use engine::i18n::Lang;
+use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
+use practice::{Practice, Simulation};
+
+/// How many of a run's last messages a twin may lose.
+const RECENT_MESSAGES: usize = 16;
+const TWINS_COMPARED: usize = 8;
+
+/// A claim about the last step of a run.
+pub struct Claim<'a> {
+    pub practice: &'a Practice,
+    pub run: &'a dyn Simulation,
+    pub plan: Plan,
+    pub kind: usize,
+    pub variation: u8,
+}
+
+impl Claim<'_> {
+    /// Tries so many edited runs, with more edits towards the end. Of the first twins, it takes the most alike.
+    pub fn find_twin(&self, generators: &[Generator], tries: u64) -> Option<Run> {
+        let own = self.run.mark(self.kind, self.variation, Lang::En)?;
+        let inputs = self.run.inputs_digest(own.me);
+        let is_twin = |run: &Run| {
+            let marked = || run.simulation.mark(self.kind, self.variation, Lang::En);
+            run.now == self.plan.end
+                && marked().is_some_and(|it| it.me == own.me && it.answer != own.answer)
+                && run.simulation.inputs_digest(own.me) == inputs
+        };
+        let generator = generators.iter().find(|it| it.opening.params == self.plan.params);
+        let generator = generator.expect("a stored moment has the settings of one of its kind's searches");
+        let random = &mut Random::stream(self.plan.seed, 1);
+        let twins = (0..tries).filter_map(|attempt| {
+            let mut plan = self.plan.clone();
+            for _ in 0..=attempt * 4 / tries {
+                self.edit(&mut plan, own.me, generator, random);
+            }
+            Some(Run::new(self.practice, plan).find(&is_twin)?.shrunk(self.practice, &is_twin))
+        });
+        twins.take(TWINS_COMPARED).min_by_key(|twin| self.distance(twin))
+    }
+
+    /// Roughly how many messages and acts are in only one of the two runs.
+    fn distance(&self, twin: &Run) -> usize {
+        let times = |run: &dyn Simulation, plan: &Plan| {
+            Vec::from_iter(run.losses().iter().chain(&plan.acts).map(|(at, _)| *at))
+        };
+        let (own, other) = (times(self.run, &self.plan), times(&*twin.simulation, &twin.so_far()));
+        let apart = own.iter().chain(&other).filter(|at| own.contains(at) != other.contains(at));
+        apart.count() + own.len().abs_diff(other.len())
+    }
+
+    /// Makes one random edit that `me` might not notice. `None` if the chosen edit is not possible.
+    fn edit(&self, plan: &mut Plan, me: NodeId, generator: &Generator, random: &mut Random) -> Option<()> {
+        let others = Vec::from_iter(generator.nodes.iter().copied().filter(|id| *id != me));
+        let (other, losses) = (pick(&others, random)?, self.run.losses());
+        let recent_loss = pick(&losses[losses.len().saturating_sub(RECENT_MESSAGES)..], random);
+        let at = match random.below(4) {
+            0 => recent_loss.as_ref()?.0,
+            1 => random.span(recent_loss.as_ref()?.0, plan.end),
+            2 => pick(&plan.acts, random)?.0,
+            // The new act replaces an old one.
+            _ => {
+                let index = random.below(plan.acts.len() as u64) as usize;
+                plan.acts.get(index)?;
+                plan.acts.remove(index).0
+            }
+        };
+        match random.below(11) {
+            0 | 1 => recent_loss.map(|(sent, loss)| plan.insert(sent, loss))?,
+            2 => plan.insert(at, Input::node(other, NodeFault::Crash)),
+            3 => plan.insert(at, Input::Cut(other, me)),
+            4 => plan.insert(at, Input::Cut(me, other)),
+            5 => plan.insert(at, Input::Partition(vec![vec![me], others])),
+            6 => others.iter().for_each(|id| plan.insert(at, Input::Cut(*id, me))),
+            7..=9 => plan.insert(at, generator.draw_any(&self.played_until(plan, at), random)?),
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn played_until(&self, plan: &Plan, end: Micros) -> Run {
+        let mut run = Run::new(self.practice, Plan { end, ..plan.clone() });
+        while run.step() {}
+        run
+    }
+}

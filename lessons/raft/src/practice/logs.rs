@@ -1,0 +1,214 @@
+//! `raft/electable` and `raft/kept`: what five logs mean for the next election.
+
+use super::{entry_value, terms};
+use crate::electable::{kept, winners};
+use crate::protocol::{Log, Raft, Term};
+use engine::i18n::{Lang, say};
+use engine::sim::World;
+use kit::joined;
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use serde::{Serialize, Serializer};
+
+const MAJORITY: usize = 3;
+/// The highest option of `kept`.
+const KEPT_MAX: usize = 4;
+
+#[derive(Serialize)]
+struct Logs {
+    #[serde(serialize_with = "by_name")]
+    logs: Vec<Vec<Term>>,
+    /// The indexes of the servers that can win, for the reasons.
+    #[serde(skip)]
+    winners: Vec<usize>,
+}
+
+fn name(server: usize) -> String {
+    format!("S{}", server + 1)
+}
+
+fn by_name<S: Serializer>(logs: &[Vec<Term>], to: S) -> Result<S::Ok, S::Error> {
+    to.collect_map((0..).map(name).zip(logs))
+}
+
+fn real_logs(world: &World<Raft>) -> Vec<&Log> {
+    world.protocol().server_ids().map(|id| &world.slots()[id.index()].disk.log).collect()
+}
+
+impl Logs {
+    fn of(view: &View<'_, Raft>) -> Option<Self> {
+        let (world, _) = view.everything()?;
+        if world.network().cuts().next().is_some() || world.ids().any(|id| world.node(id).is_none()) {
+            return None;
+        }
+        let real = real_logs(world);
+        let logs: Vec<_> = real.iter().map(|log| terms(log)).collect::<Option<_>>()?;
+        let different = (0..logs.len()).filter(|it| !logs[..*it].contains(&logs[*it])).count();
+        (logs.len() == 5 && different >= 3).then(|| Self { logs, winners: winners(&real) })
+    }
+
+    fn prompt(&self, question: &str, lang: Lang) -> Prompt {
+        let question = say!(
+            lang,
+            "All five servers run and can reach each other. No more entries are copied before the election. {question}",
+            "五台服务器都在运行且彼此连通，选举之前不再复制任何条目。{question}"
+        );
+        let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0);
+        let mut prompt = Prompt::new(lang.pick("A new election is due.", "即将开始新一轮选举。"), question)
+            .headings([say!(lang, "index", "索引")].into_iter().chain((1..=longest).map(|it| it.to_string())))
+            .event(Field::words("key", "t2", lang.pick("means an entry of term 2", "表示任期 2 的条目")));
+        for (server, log) in self.logs.iter().enumerate() {
+            let row = Field::new(&name(server), &name(server), log.iter().copied().map(entry_value));
+            prompt = prompt.state(row.or(lang.pick("empty", "空")));
+        }
+        prompt
+    }
+
+    fn winner_names(&self, lang: Lang) -> String {
+        joined(self.winners.iter().copied().map(name), lang.pick(", ", "、"))
+    }
+
+    /// The servers from the most up-to-date log down: "S1 > S2 = S5 > S3 > S4".
+    fn ranking(&self) -> String {
+        let end = |server: usize| (self.logs[server].last(), self.logs[server].len());
+        let ahead_of = |server| (0..5).filter(|other| end(*other) > end(server)).count();
+        let ranks = (0..5).map(|rank| Vec::from_iter((0..5).filter(|it| ahead_of(*it) == rank).map(name)));
+        joined(ranks.filter(|names| !names.is_empty()).map(|names| joined(names, " = ")), " > ")
+    }
+}
+
+#[derive(Serialize)]
+pub struct Electable(Logs);
+
+impl Kind for Electable {
+    type P = Raft;
+    const ID: &str = "electable";
+    const FORM: Form = Form::WorkOut;
+    const SECTION: &str = "explain.up-to-date";
+    const CASES: &[Case] = &[
+        Case::new("three-newest", "The three most up-to-date logs can win", "日志最新的三台都可能当选"),
+        Case::new("equal-logs", "Servers with equal logs vote for each other", "日志相同的服务器可以互相投票"),
+        Case::new("longer-loses", "A longer log cannot win, but a shorter one can", "较长的日志不能当选，较短的却可以"),
+    ];
+
+    fn rule(lang: Lang) -> &'static str {
+        lang.pick(
+            "A server can win if its log is at least as up to date as the logs of a majority, counting its own. Compare the last entries: first their terms, then their indexes.",
+            "一台服务器的日志只要不比某个多数派（含它自己）中的任何日志旧，它就可能当选。比较最后一个条目：先比任期，再比索引。",
+        )
+    }
+
+    fn given(view: &View<'_, Raft>) -> Option<Self> {
+        Logs::of(view).map(Self)
+    }
+
+    fn prompt(&self, lang: Lang) -> Prompt {
+        self.0
+            .prompt(lang.pick("Which servers could win it?", "哪些服务器可能当选？"), lang)
+            .listed((0..5).map(name))
+            .choose_all()
+    }
+
+    fn answer(&self, _: &Outcome<'_, Raft>) -> Option<Answer> {
+        Some(Answer::all(self.0.winners.iter().copied().map(name)))
+    }
+
+    fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
+        let Logs { logs, winners } = &self.0;
+        let is_longer_than_a_winner = |server: usize| winners.iter().any(|it| logs[*it].len() < logs[server].len());
+        let (case, remark) = match (0..5).find(|it| !winners.contains(it) && is_longer_than_a_winner(*it)).map(name) {
+            Some(loser) => (
+                "longer-loses",
+                say!(
+                    lang,
+                    "Length does not help {loser}, because its last term is too old.",
+                    "{loser} 的末条任期太旧，日志长也没有用。"
+                ),
+            ),
+            None if winners.len() > MAJORITY => {
+                ("equal-logs", say!(lang, "An equal log is enough for a vote.", "日志一样新就足以得票。"))
+            }
+            None => (
+                "three-newest",
+                say!(lang, "Each of the other two is refused by these three.", "另外两台都会被这三台拒绝。"),
+            ),
+        };
+        let reason = say!(
+            lang,
+            "By last term and then by length, the logs rank {}. A candidate needs three votes: its own, and two from servers that are not ahead of it. These can get them: {}. {remark}",
+            "先比末条任期、再比长度，日志从新到旧是 {}。候选人需要三票：自己一票，另两票来自日志不比它新的服务器。能凑够的是 {}。{remark}",
+            self.0.ranking(),
+            self.0.winner_names(lang)
+        );
+        let outline =
+            |so_far: Explanation, it: &usize| so_far.outline_value(&name(*it), logs[*it].len().saturating_sub(1));
+        winners.iter().fold(Explanation::new(case, reason), outline)
+    }
+}
+
+#[derive(Serialize)]
+pub struct Kept(Logs);
+
+impl Kind for Kept {
+    type P = Raft;
+    const ID: &str = "kept";
+    const FORM: Form = Form::WorkOut;
+    const SECTION: &str = "explain.old-entries";
+    const CASES: &[Case] = &[
+        Case::new("on-a-minority", "An entry on a minority can be lost", "只在少数派上的条目可能丢失"),
+        Case::new("on-a-majority", "An entry on a majority can still be lost", "已在多数派上的条目仍可能丢失"),
+    ];
+
+    fn rule(lang: Lang) -> &'static str {
+        lang.pick(
+            "First find every server that could win. An entry is safe only if all of them have it, at the same index and with the same term. Counting its copies is not enough.",
+            "先找出所有可能当选的服务器。只有它们全都拥有（索引和任期都相同）的条目才是安全的，只数副本是不够的。",
+        )
+    }
+
+    fn given(view: &View<'_, Raft>) -> Option<Self> {
+        Logs::of(view).map(Self)
+    }
+
+    fn prompt(&self, lang: Lang) -> Prompt {
+        let question = lang.pick(
+            "How many entries are safe, because the next leader will have them whoever wins?",
+            "有多少个条目是安全的，即无论谁当选，新领导者都一定拥有它们？",
+        );
+        self.0.prompt(question, lang).listed(0..=KEPT_MAX)
+    }
+
+    fn answer(&self, outcome: &Outcome<'_, Raft>) -> Option<Answer> {
+        Some(kept(&real_logs(outcome.world))).filter(|count| *count <= KEPT_MAX).map(Answer::one)
+    }
+
+    fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
+        let (Logs { logs, winners }, count) = (&self.0, answer.number() as usize);
+        let copies = |term: &Term| logs.iter().filter(|log| log.get(count) == Some(term)).count();
+        let next = logs.iter().filter_map(|log| log.get(count)).max_by_key(|term| copies(term));
+        let lacking = winners.iter().find(|it| logs[**it].get(count) != next).map(|it| name(*it));
+        let shared = match count {
+            0 => say!(lang, "They have no entry in common.", "它们没有共同的条目。"),
+            _ => say!(lang, "Their logs agree up to index {count}.", "它们的日志到索引 {count} 为止都相同。"),
+        };
+        let risk = next.zip(lacking).map(|(term, winner)| {
+            say!(
+                lang,
+                " The entry t{term} at index {} is on {} of the five servers, and {winner} could win without it.",
+                "索引 {} 处的条目 t{term} 存在于五台中的 {} 台上，而没有它的 {winner} 也可能当选。",
+                count + 1,
+                copies(term)
+            )
+        });
+        let reason = say!(
+            lang,
+            "By last term and then by length, the logs rank {}. So these could get three votes: {}. {shared}{}",
+            "先比末条任期、再比长度，日志从新到旧是 {}，所以能得到三票的是 {}。{shared}{}",
+            self.0.ranking(),
+            self.0.winner_names(lang),
+            risk.unwrap_or_default()
+        );
+        let case = if next.map_or(0, copies) >= MAJORITY { "on-a-majority" } else { "on-a-minority" };
+        let outline = |so_far: Explanation, it: &usize| so_far.outline_value(&name(*it), count.saturating_sub(1));
+        winners.iter().fold(Explanation::new(case, reason), outline)
+    }
+}

@@ -1,0 +1,112 @@
+//! `netsplit questions`: a lesson's practice questions, with their answers.
+
+use super::args::QuestionsArgs;
+use super::output::{Colour, Output};
+use super::run::page_link;
+use super::words::{lang, say};
+use super::{Failure, Outcome, select};
+use crate::lessons::practice::{IDS, find};
+use crate::questions::{Question, address_name, draw};
+use kit::joined;
+use practice::{Field, Form, Moment, Practice};
+use serde_json::{Value, json};
+
+pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Outcome, Failure> {
+    let lesson = select::lesson(&args.lesson)?.about.id;
+    let practice = find(lesson).ok_or_else(|| {
+        let others = IDS.join(", ");
+        Failure::Input(say!(
+            "`{lesson}` has no questions; these lessons do: {others}",
+            "`{lesson}` 没有练习题；有练习题的课：{others}"
+        ))
+    })?;
+    let mut questions = chosen(practice, args)?.into_iter().map(|moment| Question::new(practice, moment, lang()));
+    match args.json {
+        true => output.json(&json!({ "questions": Vec::from_iter(questions.map(|it| as_json(&it))) }))?,
+        false => questions.try_for_each(|it| print(&it, output))?,
+    }
+    Ok(Outcome::Held)
+}
+
+fn chosen(practice: &Practice, args: &QuestionsArgs) -> Result<Vec<Moment>, Failure> {
+    let (lesson, mut pool) = (practice.lesson.about.id, practice.moments());
+    if let Some(name) = &args.kind {
+        let ids = Vec::from_iter(practice.kinds.iter().map(|kind| kind.id));
+        let id = name.strip_prefix(&format!("{lesson}/")).unwrap_or(name);
+        pool.retain(|moment| ids[moment.kind] == id);
+        if pool.is_empty() {
+            let hint = select::hint(id, &ids);
+            return Err(Failure::Input(say!(
+                "`{lesson}` has no kind `{name}`; {hint}",
+                "`{lesson}` 没有题型 `{name}`；{hint}"
+            )));
+        }
+    }
+    let size = pool.len();
+    match args.count.map(usize::from) {
+        None => Ok(pool),
+        Some(count) if count <= size => Ok(draw(pool, count, &[], args.seed)),
+        Some(count) => Err(Failure::Input(say!(
+            "there are only {size} such questions, not {count}; lower --count, or leave it out to get all",
+            "这样的题目只有 {size} 道，不足 {count} 道；请减小 --count，或不写它以输出全部"
+        ))),
+    }
+}
+
+fn id(question: &Question) -> String {
+    format!("{}/{}/{}", question.run.about().id, question.kind().id, question.moment.number)
+}
+
+fn text(question: &Question) -> String {
+    let sentences = question.identity().into_iter().chain([question.prompt.situation.clone(), question.task()]);
+    joined(sentences, lang().pick(" ", ""))
+}
+
+fn page(question: &Question) -> String {
+    format!("#/lesson/{}?practice={}", question.run.about().id, address_name(question.practice, &question.moment))
+}
+
+/// The fields are described in `cli/json.rs`.
+fn as_json(question: &Question) -> Value {
+    let (lesson, kind, moment) = (question.run.about().id, question.kind(), question.moment);
+    let options = question.prompt.options.iter().map(|it| json!({ "id": it.id, "text": it.text }));
+    json!({
+        "id": id(question),
+        "kind": format!("{lesson}/{}", kind.id),
+        "form": match kind.form { Form::Do => "do", Form::Know => "know", _ => "work-out" },
+        "case": kind.cases[moment.case].id,
+        "text": text(question),
+        "given": question.marked.given.json().parse::<Value>().expect("it is JSON"),
+        "options": Vec::from_iter(options),
+        "choose_all": question.prompt.is_choose_all,
+        "answer": question.answer.ids,
+        "reason": question.explanation.reason,
+        "link": page_link(lesson, moment.link),
+        "twin": moment.twin.map(|link| page_link(lesson, link)),
+        "page": page(question),
+    })
+}
+
+fn print(question: &Question, output: &mut Output) -> std::io::Result<()> {
+    let prompt = &question.prompt;
+    output.line(&format!("{}  {}\n{}", id(question), output.paint(&page(question), Colour::Dim), text(question)))?;
+    if !prompt.headings.is_empty() {
+        output.line(&format!("    {}", prompt.headings.join(" | ")))?;
+    }
+    prompt.state.iter().try_for_each(|it| output.line(&format!("    {}", row(it))))?;
+    prompt.event.iter().try_for_each(|it| output.line(&format!("  > {}", row(it))))?;
+    for option in &prompt.options {
+        output.line(&format!("  [{}] {}", if question.answer.has(&option.id) { 'x' } else { ' ' }, option.text))?;
+    }
+    output.line(&format!("{}\n", question.explanation.reason))
+}
+
+/// A value that fills several columns of a table is followed by `~` in the others.
+fn row(field: &Field) -> String {
+    let cells = field.values.iter().map(|it| {
+        let caption = if it.caption.is_empty() { String::new() } else { format!("[{}] ", it.caption) };
+        let filler = if it.words.is_empty() { " | " } else { " | ~" };
+        caption + &it.words + &filler.repeat(usize::from(it.columns).saturating_sub(1))
+    });
+    format!("{}: {}", field.label, joined(cells, " | "))
+}

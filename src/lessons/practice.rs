@@ -1,0 +1,33 @@
+//! The lessons that have practice. The questions of each are a chunk of their own.
+
+use practice::Practice;
+
+/// Lists the name of each chunk, and its lesson's crate.
+macro_rules! practice {
+    ($($chunk:ident: $lesson:ident;)*) => {
+        /// The ids of those lessons.
+        pub static IDS: &[&str] = &[$($lesson::ABOUT.id,)*];
+
+        /// A lesson's practice.
+        #[cfg(not(target_arch = "wasm32"))]
+        pub fn find(lesson: &str) -> Option<&'static Practice> {
+            Some([$(&$lesson::PRACTICE,)*][IDS.iter().position(|id| *id == lesson)?])
+        }
+
+        /// Fetches a lesson's practice.
+        #[cfg(target_arch = "wasm32")]
+        pub fn fetch(lesson: &str) -> Option<super::Fetch<Practice>> {
+            $(kit::chunk! { $chunk; fn $chunk() -> &'static Practice { &$lesson::PRACTICE } })*
+            static FETCHES: &[fn() -> super::Fetch<Practice>] = &[$(|| Box::pin($chunk()),)*];
+            Some(FETCHES[IDS.iter().position(|id| *id == lesson)?]())
+        }
+    };
+}
+
+practice! {
+    retry_practice: lesson_retry;
+    consistent_hashing_practice: lesson_consistent_hashing;
+    voting_practice: lesson_voting;
+    raft_practice: lesson_raft;
+    paxos_practice: lesson_paxos;
+}

@@ -1,0 +1,96 @@
+//! Practice questions, as the page and the command line ask them.
+
+use crate::i18n::{Lang, say};
+use crate::session::{RunReader, Session};
+use crate::sim::Random;
+use practice::{Answer, Explanation, Form, KindInfo, Marked, Moment, Practice, Prompt};
+
+/// What [`RunReader::content`] returns.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub use engine::internal::words::Told;
+
+/// A stored moment, replayed and worded in one language.
+pub struct Question {
+    pub practice: &'static Practice,
+    pub moment: Moment,
+    pub lang: Lang,
+    pub marked: Marked,
+    pub prompt: Prompt,
+    /// The right options. For a claim, that is what the node can know, and not what is true.
+    pub answer: Answer,
+    pub explanation: Explanation,
+    /// The run, just after the step.
+    pub run: Box<dyn Session>,
+}
+
+const IS_TESTED: &str = "the lesson's tests replay every stored moment";
+
+impl Question {
+    pub fn new(practice: &'static Practice, moment: Moment, lang: Lang) -> Self {
+        let kind = &practice.kinds[moment.kind];
+        let marked = practice.replay(moment.link).and_then(|run| run.mark(moment.kind, moment.variation, lang));
+        let marked = marked.expect(IS_TESTED);
+        let known = kind.cases[moment.case].answer.filter(|_| kind.form == Form::Know);
+        let answer = known.map_or_else(|| marked.answer.clone(), Answer::one);
+        Self {
+            prompt: marked.given.ask(lang).shuffled(moment.number),
+            explanation: marked.given.explanation(&answer, lang),
+            run: (practice.lesson.open_link)(moment.link).expect(IS_TESTED),
+            practice,
+            moment,
+            lang,
+            marked,
+            answer,
+        }
+    }
+
+    pub fn kind(&self) -> &'static KindInfo {
+        &self.practice.kinds[self.moment.kind]
+    }
+
+    pub fn reader(&self) -> RunReader<'_> {
+        RunReader::of(&*self.run).expect("the kit has opened this run")
+    }
+
+    /// "You are S3.", unless the learner sees the whole system.
+    pub fn identity(&self) -> Option<String> {
+        let name = self.reader().name(self.marked.me);
+        (self.kind().form != Form::WorkOut).then(|| say!(self.lang, "You are {name}.", "你是 {name}。"))
+    }
+
+    /// The question itself, and how many options to choose.
+    pub fn task(&self) -> String {
+        match self.prompt.is_choose_all {
+            true => say!(self.lang, "{} Choose all that apply.", "{}（多选）", self.prompt.question),
+            false => self.prompt.question.clone(),
+        }
+    }
+}
+
+/// The name of a moment in the page's address, such as `vote.17`.
+pub fn address_name(practice: &Practice, moment: &Moment) -> String {
+    format!("{}.{}", practice.kinds[moment.kind].id, moment.number)
+}
+
+pub fn is_same_case(one: &Moment, other: &Moment) -> bool {
+    (one.kind, one.case) == (other.kind, other.case)
+}
+
+/// Draws up to `count` different moments. Each case of the `favoured` moments gets one first; then kinds and cases take
+/// turns.
+pub fn draw(mut pool: Vec<Moment>, count: usize, favoured: &[Moment], seed: u64) -> Vec<Moment> {
+    let (mut drawn, mut random) = (Vec::<Moment>::new(), Random::stream(seed, 0));
+    while drawn.len() < count {
+        let rank = |index: &usize| {
+            let moment = &pool[*index];
+            let of_case = drawn.iter().filter(|it| is_same_case(it, moment)).count();
+            let of_kind = drawn.iter().filter(|it| it.kind == moment.kind).count();
+            let is_due = of_case == 0 && favoured.iter().any(|it| is_same_case(it, moment));
+            // A case may come twice, or the last answer of a short round could be found by elimination.
+            (!is_due, of_kind, of_case / 2, random.below(u64::MAX))
+        };
+        let Some(index) = (0..pool.len()).min_by_key(rank) else { break };
+        drawn.push(pool.swap_remove(index));
+    }
+    drawn
+}

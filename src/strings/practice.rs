@@ -1,0 +1,31 @@
+//! The strings of the tab *Practice*.
+
+super::tables! {
+    /// The strings of that tab.
+    PracticeStrings
+
+    question_of: "Question {0} of {1}", "第 {0} 题，共 {1} 题";
+    picture: "What you are given", "已知条件";
+    both_runs: "Two runs that are the same to you", "在你看来完全相同的两次运行";
+    show_rule: "Show the rule", "查看规则";
+    check: "Check", "提交";
+    right: "Right.", "答对了。";
+    wrong: "Not quite.", "不太对。";
+    right_option: "Right answer:", "正确答案：";
+    wrong_option: "Your wrong answer:", "你选错的答案：";
+    missed_option: "missed", "漏选";
+    rule_in_reading: "The rule in Reading", "到“阅读”中看这条规则";
+    open_run: "Open this run", "打开这次运行";
+    play_both: "Play both runs", "播放这两次运行";
+    see_break: "See what this mistake can break", "看看这种错误的后果";
+    next: "Next question", "下一题";
+    previous: "Previous question", "上一题";
+    to_summary: "See your result", "查看成绩";
+    score: "{0} of {1} right", "{1} 题答对 {0} 题";
+    best: "Your best round: {0} of {1}", "你的最好成绩：{0} / {1}";
+    missed: "Look at these again", "这些情形值得再看看";
+    none_missed: "Another round has other questions, and may have cases that this one lacked.", "下一轮的题目不同，还可能出现这一轮没有的情形。";
+    again_missed: "Practise these again", "针对这些再练一轮";
+    again: "Another round", "再练一轮";
+    start: "Start a round", "开始一轮练习";
+}

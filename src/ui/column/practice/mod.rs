@@ -1,0 +1,96 @@
+//! The tab *Practice*. Its code is one chunk, and each lesson's questions are another.
+
+mod keys;
+mod page;
+mod question;
+mod summary;
+
+use crate::chunk::Missing;
+use crate::homework::course::Part;
+use crate::i18n::Lang;
+use crate::lessons;
+use crate::session::Session;
+use crate::sim::NodeId;
+use crate::ui::browser::chunks::{PRACTICE_CHUNK, Slot, use_chunks};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::model::act::Act;
+use crate::ui::model::practice::picture::Picture;
+use crate::ui::model::route::{LessonRoute, READ};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+static PICTURE_STYLE: &str = include_str!("../../../../static/perspective.css");
+static STYLE: &str = include_str!("../../../../static/practice.css");
+
+/// The exports of the chunk `practice`.
+pub(in crate::ui) struct PracticeParts {
+    tab: fn(Props) -> Html,
+    /// Draws a run as one node sees it.
+    pub as_node: fn(&dyn Session, NodeId, Lang) -> Html,
+}
+
+pub(in crate::ui) static PRACTICE_SLOT: Slot<PracticeParts> = Slot::new();
+
+pub(in crate::ui) static PRACTICE: PracticeParts = PracticeParts {
+    tab: |props| html! { <><Sheet css={PICTURE_STYLE} /><Sheet css={STYLE} /><QuestionLoader ..props /></> },
+    as_node: |run, node, lang| {
+        let Picture { main, history, .. } = Picture::of_node(run, node, lang).unwrap_or_default();
+        html! { <><Sheet css={PICTURE_STYLE} />{ markup(main) }{ markup(history) }</> }
+    },
+};
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub lesson: &'static str,
+    pub course: Option<Rc<Part>>,
+    pub on: Callback<Act>,
+}
+
+impl Props {
+    /// The start of the lesson. A learner who came from a course stays in it.
+    fn route(&self) -> LessonRoute {
+        LessonRoute { course: self.course.as_ref().map(|it| it.query().to_owned()), ..LessonRoute::start(self.lesson) }
+    }
+
+    /// The address of a section of the tab *Reading*.
+    fn reading(&self, section: &str) -> String {
+        self.route().hash_with(&format!("{READ}={section}"))
+    }
+}
+
+/// A part of a [`Picture`], whose texts are escaped.
+fn markup(html: String) -> Html {
+    Html::from_html_unchecked(html.into())
+}
+
+/// The tab, once its chunk has loaded.
+#[component]
+pub fn Loader(props: &Props) -> Html {
+    let tab = || Some((PRACTICE_SLOT.get()?.tab)(props.clone()));
+    use_chunks(&[PRACTICE_CHUNK]).or_else(tab).unwrap_or_default()
+}
+
+/// The tab, once the lesson's questions have loaded too.
+#[component]
+fn QuestionLoader(props: &Props) -> Html {
+    let strings = use_prefs().strings();
+    let fetched = use_state(|| None);
+    let (lesson, set, reset) = (props.lesson, fetched.setter(), fetched.setter());
+    use_effect_with(fetched.is_none(), move |is_wanted| {
+        if let Some(fetch) = lessons::practice::fetch(lesson).filter(|_| *is_wanted) {
+            spawn_local(async move { set.set(Some(fetch.await)) });
+        }
+    });
+    match *fetched {
+        None => html! { <p class="page quiet" role="status">{ strings.lab_coming }</p> },
+        Some(Ok(practice)) => html! { <page::PracticePage {practice} tab={props.clone()} /> },
+        Some(Err(Missing)) => html! {
+            <div class="page">
+                <p class="notice notice--bad" role="alert">{ strings.lab_missing }</p>
+                <button type="button" class="btn" onclick={move |_| reset.set(None)}>{ strings.try_again }</button>
+            </div>
+        },
+    }
+}

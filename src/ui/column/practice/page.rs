@@ -1,0 +1,105 @@
+//! Connects a [`Round`] to the page: its address, its storage, the keys and the focus.
+
+use super::question::QuestionView;
+use super::{keys, summary};
+use crate::questions::{Question, address_name};
+use crate::strings::PracticeStrings;
+use crate::ui::browser::focus::{come_to, focus_on, is_on_page};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::site_url;
+use crate::ui::column::tab_address::{set_in_address, use_tab_address};
+use crate::ui::model::practice::round::{Press, Request, Round};
+use crate::ui::model::route::PRACTICE;
+use crate::ui::site::practice_progress::{keep_score, save_round, saved_round};
+use practice::Practice;
+use yew::prelude::*;
+
+#[derive(Properties)]
+pub struct Props {
+    pub practice: &'static Practice,
+    pub tab: super::Props,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.tab == other.tab
+    }
+}
+
+fn random_seed() -> u64 {
+    (js_sys::Math::random() * 1e15) as u64
+}
+
+/// A round, or what is wrong with the address.
+#[component]
+pub fn PracticePage(props: &Props) -> Html {
+    let (lang, redraw) = (use_prefs().lang(), use_force_update());
+    use_tab_address(PRACTICE, "1".to_owned());
+    let Err(problem) = Request::of(props.practice, &site_url::asked(), lang) else {
+        return html! { <RoundPage practice={props.practice} tab={props.tab.clone()} /> };
+    };
+    let onclick = move |_| {
+        set_in_address(PRACTICE, Some("1"));
+        redraw.force_update();
+    };
+    html! {
+        <div class="page">
+            <p class="notice notice--bad" role="alert">{ problem }</p>
+            <button type="button" class="btn btn--primary" {onclick}>{ PracticeStrings::of(lang).start }</button>
+        </div>
+    }
+}
+
+#[component]
+fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
+    let prefs = use_prefs();
+    let (lang, lesson) = (prefs.lang(), tab.lesson);
+    let round = use_state_eq(|| {
+        let request = Request::of(practice, &site_url::asked(), lang).unwrap_or(Request::Any);
+        Round::open(practice, request, saved_round(lesson).as_deref(), random_seed())
+    });
+    let moment = round.turn().map(|turn| turn.moment);
+    let question = use_memo((moment, lang), |_| moment.map(|moment| Question::new(practice, moment, lang)));
+    let on_press = {
+        let (round, question) = (round.clone(), question.clone());
+        Callback::from(move |press| {
+            let mut next = (*round).clone();
+            match (press, &*question) {
+                (Press::Forward, None) => next = next.next(practice, random_seed()),
+                (_, question) => next.press(press, question.as_ref()),
+            }
+            round.set(next);
+        })
+    };
+    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_act, has_keys)| {
+        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_act.clone()));
+        move || drop(listener)
+    });
+    use_effect_with(((*round).clone(), lang), move |(round, _)| {
+        set_in_address(PRACTICE, Some(&moment.map_or_else(|| "1".to_owned(), |it| address_name(practice, &it))));
+        save_round(lesson, &round.save(practice));
+        round.score().inspect(|score| keep_score(lesson, *score));
+    });
+    use_effect_with((moment, round.turn().is_some_and(|it| it.is_right.is_some())), |(_, is_answered)| {
+        move_focus(*is_answered)
+    });
+    match (&*question, round.turn()) {
+        (Some(question), Some(turn)) => {
+            QuestionView { question, turn, round: &round, tab, on_press: &on_press, strings: PracticeStrings::of(lang) }
+                .draw()
+        }
+        _ => summary::draw(practice, &round, tab, &on_press, lang),
+    }
+}
+
+fn move_focus(is_answered: bool) {
+    if is_answered {
+        come_to(".practice__feedback");
+    } else {
+        web_sys::window().inspect(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
+        // Someone who passes through the tabs with the arrow keys stays there.
+        if !is_on_page("[role=tab]:focus-visible") {
+            focus_on(".practice__title");
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Draws one question, open or answered.
+
+use super::{Props, markup};
+use crate::i18n::fill;
+use crate::questions::Question;
+use crate::strings::PracticeStrings;
+use crate::ui::browser::site_url::packed_course;
+use crate::ui::column::variants::is_taken;
+use crate::ui::model::practice::picture::Picture;
+use crate::ui::model::practice::round::{Press, QUESTIONS, Round, Turn};
+use crate::ui::model::practice::variant_that_chooses;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::widgets::icons::{Sign, icon};
+use practice::Choice;
+use yew::prelude::*;
+
+/// Options with no more letters than this stand side by side.
+const SHORT_OPTION: usize = 3;
+
+pub struct QuestionView<'a> {
+    pub question: &'a Question,
+    pub turn: Turn,
+    pub round: &'a Round,
+    pub tab: &'a Props,
+    pub on_press: &'a Callback<Press>,
+    pub strings: &'static PracticeStrings,
+}
+
+/// A mark for each question of the round.
+pub fn progress(round: &Round) -> Html {
+    let mark = |(index, turn): (usize, &Turn)| match turn.is_right {
+        Some(true) => html! { <i class="is-right">{ "✓" }</i> },
+        Some(false) => html! { <i class="is-wrong">{ "✕" }</i> },
+        None => html! { <i class={(index == round.shown()).then_some("is-shown")} /> },
+    };
+    html! { <span class="practice__marks" aria-hidden="true">{ for round.turns().iter().enumerate().map(mark) }</span> }
+}
+
+impl QuestionView<'_> {
+    pub fn draw(&self) -> Html {
+        let Self { question, strings, .. } = self;
+        let (is_answered, options) = (self.turn.is_right.is_some(), &question.prompt.options);
+        let Picture { main, history, twins } = Picture::of_question(question, is_answered);
+        let count = fill(strings.question_of, &[&(self.round.shown() + 1).to_string(), &QUESTIONS.to_string()]);
+        let are_short = options.iter().all(|it| it.text.len() <= SHORT_OPTION);
+        let id = format!("{}/{}/{}", self.tab.lesson, question.kind().id, question.moment.number);
+        // The key closes the rule, and resets all scrolling, for the next question.
+        Html::from_iter([html! {
+            <div key={id.clone()} class="practice" data-question={id.clone()}>
+                <div class="practice__head">
+                    <p id="practice-count">{ count }{ progress(self.round) }</p>
+                    <h2 class="practice__title" tabindex="-1" aria-describedby="practice-count">
+                        <span>{ question.identity() }</span>{ " " }{ &question.prompt.situation }
+                    </h2>
+                </div>
+                <section class="practice__picture" aria-label={strings.picture} tabindex="0">{ markup(main) }</section>
+                { markup(history) }
+                <div class="practice__ask">
+                    <p id="practice-task">{ question.task() }</p>
+                    <div class={classes!("practice__options", are_short.then_some("practice__options--short"))} role="group" aria-labelledby="practice-task">
+                        { for options.iter().enumerate().map(|(index, option)| self.option(index, option)) }
+                    </div>
+                    if is_answered {
+                        { self.feedback() }
+                    } else {
+                        <details><summary>{ strings.show_rule }</summary><p>{ (question.kind().rule)(question.lang) }</p></details>
+                    }
+                </div>
+                if !twins.is_empty() { <section class="practice__twins" aria-label={strings.both_runs} tabindex="0">{ markup(twins) }</section> }
+                if is_answered || question.prompt.is_choose_all { { self.buttons() } }
+            </div>
+        }])
+    }
+
+    fn option(&self, index: usize, option: &Choice) -> Html {
+        let (is_open, is_chosen) = (self.turn.is_right.is_none(), self.turn.has_chosen(index));
+        let (is_right, has_ticks) =
+            (!is_open && self.question.answer.has(&option.id), self.question.prompt.is_choose_all);
+        let key = char::from(b'A' + index as u8);
+        let (class, sign, verdict) = match is_right {
+            true => (Some("is-right"), '✓', self.strings.right_option),
+            false if is_chosen && !is_open => (Some("is-wrong"), '✕', self.strings.wrong_option),
+            false => (None, key, ""),
+        };
+        html! {
+            <button type="button" {class} data-option={option.id.clone()} aria-keyshortcuts={key.to_string()}
+                aria-pressed={has_ticks.then(|| is_chosen.to_string())} aria-disabled={(!is_open).then_some("true")}
+                onclick={self.on_press.reform(move |_| Press::Option(index))}>
+                <i aria-hidden="true">{ sign }</i><span class="unseen">{ verdict }</span><span>{ &option.text }</span>
+                if has_ticks && is_right && !is_chosen && !self.turn.is_blank() { <small>{ self.strings.missed_option }</small> }
+            </button>
+        }
+    }
+
+    fn feedback(&self) -> Html {
+        let Self { question, strings, tab, turn, .. } = self;
+        let verdict = if turn.is_right == Some(true) { strings.right } else { strings.wrong };
+        let right = question.prompt.options.iter().filter(|it| question.answer.has(&it.id)).map(|it| it.text.clone());
+        let link = question.moment.link;
+        html! {
+            <div class="practice__feedback" tabindex="-1">
+                <p>
+                    if !turn.is_blank() { <strong>{ verdict }</strong> }
+                    <span class="unseen">{ format!(" {} {}.", strings.right_option, kit::joined(right, ", ")) }</span>
+                    { " " }{ &question.explanation.reason }
+                </p>
+                <p class="practice__links">
+                    <a href={tab.reading(question.kind().section)}>{ strings.rule_in_reading }</a>
+                    // A package for an LMS has no page for comparing runs.
+                    if let Some(twin) = question.moment.twin.filter(|_| packed_course().is_none()) {
+                        <a href={format!("#/compare?{0}={link}&{0}={twin}", tab.lesson)}>{ strings.play_both }</a>
+                    } else {
+                        <a href={LessonRoute { run: Some(link.to_owned()), ..tab.route() }.hash()}>{ strings.open_run }</a>
+                    }
+                </p>
+                { self.broken_variant() }
+            </div>
+        }
+    }
+
+    /// The stored failure of a variant that does what the learner chose. It may solve a task, so a course can hide it.
+    fn broken_variant(&self) -> Option<Html> {
+        let Self { question, tab, turn, .. } = self;
+        let is_wanted = turn.is_right == Some(false) && !tab.course.as_ref().is_some_and(|it| it.hides_solutions());
+        let (_, chosen) =
+            question.prompt.options.iter().enumerate().find(|(index, _)| is_wanted && turn.has_chosen(*index))?;
+        let variant = variant_that_chooses(question, &chosen.id).filter(|it| is_taken(&tab.course, it))?;
+        let route = LessonRoute { show: Some(format!("variant.{}", variant.name)), ..tab.route() };
+        Some(
+            html! { <a class="btn" href={route.hash()} title={variant.label.get(question.lang)}>{ icon(Sign::Play) }{ self.strings.see_break }</a> },
+        )
+    }
+
+    fn buttons(&self) -> Html {
+        let Self { strings, turn, round, on_press, .. } = self;
+        let is_ready = turn.is_right.is_some() || !turn.is_blank();
+        let label = match turn.is_right {
+            None => strings.check,
+            Some(_) if round.shown() + 1 == QUESTIONS => strings.to_summary,
+            Some(_) => strings.next,
+        };
+        html! {
+            <div class="practice__buttons">
+                if round.shown() > 0 { { back_button(on_press, strings) } }
+                <button type="button" class="btn btn--primary practice__next" aria-disabled={(!is_ready).to_string()}
+                    onclick={is_ready.then(|| on_press.reform(|_| Press::Forward))}>{ label }{ icon(Sign::Onward) }</button>
+            </div>
+        }
+    }
+}
+
+pub fn back_button(on_press: &Callback<Press>, strings: &PracticeStrings) -> Html {
+    html! {
+        <button type="button" class="btn btn--icon" aria-label={strings.previous} title={strings.previous}
+            onclick={on_press.reform(|_| Press::Back)}>{ icon(Sign::Backward) }</button>
+    }
+}

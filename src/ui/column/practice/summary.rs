@@ -1,0 +1,46 @@
+//! The end of a round: the score, and each missed case with its rule.
+
+use super::Props;
+use super::question::{back_button, progress};
+use crate::i18n::{Lang, fill};
+use crate::strings::PracticeStrings;
+use crate::ui::model::practice::round::{Press, QUESTIONS, Round};
+use crate::ui::site::practice_progress::best_score;
+use crate::ui::widgets::icons::{Sign, icon};
+use practice::{KindInfo, Practice};
+use yew::prelude::*;
+
+pub fn draw(practice: &Practice, round: &Round, tab: &Props, on_press: &Callback<Press>, lang: Lang) -> Html {
+    let (strings, missed) = (PracticeStrings::of(lang), round.missed());
+    let out_of_all = |words, score: usize| fill(words, &[&score.to_string(), &QUESTIONS.to_string()]);
+    let missed_of_kind =
+        |(index, kind): (usize, &KindInfo)| {
+            let cases =
+                Vec::from_iter(missed.iter().filter(|it| it.kind == index).map(|it| kind.cases[it.case].title(lang)));
+            (!cases.is_empty()).then(|| html! {
+            <li>
+                { for cases.into_iter().map(|title| html! { <h4>{ title }</h4> }) }
+                <p>{ (kind.rule)(lang) }</p>
+                <p class="practice__links"><a href={tab.reading(kind.section)}>{ strings.rule_in_reading }</a></p>
+            </li>
+        })
+        };
+    html! {
+        <div class="page practice-summary">
+            <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
+            <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
+            if missed.is_empty() {
+                <p>{ strings.none_missed }</p>
+            } else {
+                <h3>{ strings.missed }</h3>
+                <ul>{ for practice.kinds.iter().enumerate().filter_map(missed_of_kind) }</ul>
+            }
+            <div class="practice__buttons">
+                { back_button(on_press, strings) }
+                <button type="button" class="btn btn--primary practice__next" onclick={on_press.reform(|_| Press::Forward)}>
+                    { if missed.is_empty() { strings.again } else { strings.again_missed } }{ icon(Sign::Onward) }
+                </button>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,112 @@
+//! The parts of which practice's pictures are made, as HTML. `static/perspective.css` has their styles.
+
+use crate::i18n::Lang;
+use crate::scene::{Fact, Piece};
+use crate::session::RunReader;
+use crate::sim::{NodeId, Power};
+use kit::board::strokes;
+use practice::{Field, Value};
+
+/// The values to outline: see [`practice::Explanation::deciding`].
+pub type Deciding<'a> = &'a [(String, Option<usize>)];
+
+/// How many facts another node shows once it is revealed.
+const FACTS_MAX: usize = 2;
+
+/// An element around other markup; nothing if that is empty.
+pub fn element(tag: &str, class: &str, markup: &str) -> String {
+    if markup.is_empty() { String::new() } else { format!("<{tag} class=\"{class}\">{markup}</{tag}>") }
+}
+
+/// An element around text. The space keeps neighbours apart for a screen reader.
+pub fn text(tag: &str, class: &str, words: &str) -> String {
+    if words.is_empty() { String::new() } else { element(tag, class, &html_escape::encode_text(words)) + " " }
+}
+
+fn value(field: &Field, index: usize, deciding: Deciding) -> String {
+    let Value { words, tint, caption, .. } = &field.values[index];
+    let class = tint.map(|tint| format!("chip tint-{}", tint.0)).unwrap_or_default();
+    let decides = deciding.iter().any(|(id, only)| *id == field.id && only.is_none_or(|it| it == index));
+    element(if decides { "mark" } else { "span" }, "datum", &(text("small", "", caption) + &text("b", &class, words)))
+}
+
+fn values(field: &Field, deciding: Deciding) -> String {
+    (0..field.values.len()).map(|index| value(field, index, deciding)).collect()
+}
+
+pub fn fields(fields: &[Field], deciding: Deciding) -> String {
+    let row = |it: &Field| format!("<dt>{}</dt><dd>{}</dd>", html_escape::encode_text(&it.label), values(it, deciding));
+    element("dl", "data", &String::from_iter(fields.iter().map(row)))
+}
+
+pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String {
+    let heading = |scope: &str, words: &str| match words {
+        "" => "<td></td>".to_owned(),
+        _ => format!("<th scope=\"{scope}\">{}</th>", html_escape::encode_text(words)),
+    };
+    let row = |field: &Field| {
+        let cell = |(index, it): (usize, &Value)| {
+            format!("<td colspan=\"{}\">{}</td>", it.columns, value(field, index, deciding))
+        };
+        element(
+            "tr",
+            "",
+            &(heading("row", &field.label) + &String::from_iter(field.values.iter().enumerate().map(cell))),
+        )
+    };
+    let head = element("tr", "", &String::from_iter(headings.iter().map(|it| heading("col", it))));
+    // Columns of equal width keep visible which values overlap.
+    let has_spans = rows.iter().flat_map(|it| &it.values).any(|it| it.columns > 1);
+    let width = |field: &Field| field.values.iter().map(|it| usize::from(it.columns)).sum();
+    let columns = "<col>".repeat(1 + rows.iter().map(width).max().unwrap_or(0));
+    let class = if has_spans { "given given--spans" } else { "given" };
+    element("table", class, &(columns + &head + &String::from_iter(rows.iter().map(row))))
+}
+
+/// A node's pictogram and name, and a remark such as its role.
+pub fn node_heading(reader: RunReader, node: NodeId, remark: &str) -> String {
+    let strokes = strokes(reader.plate(node, Lang::En).1.kind.pictogram);
+    let pictogram = format!("<svg viewBox=\"0 0 24 24\" aria-hidden=\"true\">{strokes}</svg>");
+    element("p", "party__name", &(pictogram + &text("b", "", &reader.name(node)) + &text("span", "", remark)))
+}
+
+/// A word for a node that does not run.
+pub fn outage(power: Power, lang: Lang) -> Option<&'static str> {
+    match power {
+        Power::Down(_) => Some(lang.pick("crashed", "已崩溃")),
+        Power::Paused(_) => Some(lang.pick("paused", "已暂停")),
+        Power::Up | Power::Off => None,
+    }
+}
+
+/// The node in whose place the learner is. Without a role it is called by its noun.
+pub fn own_node(reader: RunReader, me: NodeId, role: &str, content: &str, lang: Lang) -> String {
+    let role = if role.is_empty() { reader.plate(me, lang).1.kind.noun } else { role };
+    let badge = text("i", "party__you", lang.pick("you", "你"));
+    element("div", "party party--own", &(badge + &node_heading(reader, me, role) + content))
+}
+
+/// Another node with this field, or else as the stage shows it.
+pub fn revealed_node(reader: RunReader, node: NodeId, field: Option<Field>, lang: Lang) -> String {
+    let ((role, plate), power) = (reader.plate(node, lang), reader.power(node));
+    let is_down = matches!(power, Power::Down(_));
+    let facts = plate.facts.iter().filter(|it| it.durable || !is_down).filter_map(fact).take(FACTS_MAX);
+    let heading = node_heading(reader, node, outage(power, lang).unwrap_or(&role));
+    let class = if is_down { "party party--revealed party--down" } else { "party party--revealed" };
+    let row = |field: Field| element("p", "party__fact", &(text("span", "", &field.label) + &values(&field, &[])));
+    element("div", class, &(heading + &field.map_or_else(|| facts.collect(), row)))
+}
+
+fn fact(fact: &Fact) -> Option<String> {
+    let chip = |words: &str, tint: u8| text("b", &format!("chip tint-{tint}"), words);
+    let values = String::from_iter(fact.value.iter().map(|piece| match piece {
+        Piece::Words(words) | Piece::Good(words) | Piece::Bad(words) => text("b", "", words),
+        Piece::Chip(words, tint) => chip(words, tint.0),
+        Piece::Cells(cells, before) => {
+            let start = if *before > 0 { "… " } else { "" };
+            cells.iter().fold(start.to_owned(), |all, cell| all + &chip(&cell.label, cell.tint.0))
+        }
+        _ => String::new(),
+    }));
+    (!values.is_empty()).then(|| element("p", "party__fact", &(text("span", "", fact.label) + &values)))
+}

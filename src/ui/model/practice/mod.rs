@@ -1,0 +1,27 @@
+//! The tab *Practice* and *See as this node*. Their pictures are written as HTML text, so that native tests can check that
+//! they reveal nothing.
+
+mod markup;
+pub mod perspective;
+pub mod picture;
+pub mod round;
+#[cfg(test)]
+mod tests;
+mod twins;
+
+use crate::questions::Question;
+use crate::session::{Choice, VARIANT};
+use practice::Form;
+
+/// A broken variant whose handler takes this option at the question's step.
+pub fn variant_that_chooses(question: &Question, option: &str) -> Option<&'static Choice> {
+    let Question { practice, moment, .. } = question;
+    let (lesson, params) = (practice.lesson, question.run.params());
+    let variants = lesson.params.iter().find(|it| it.key == VARIANT && question.kind().form == Form::Do)?;
+    let run = practice.replay(moment.link)?;
+    let answer =
+        |value| run.answer_with(&params.with(lesson.params, VARIANT, value).ok()?, moment.kind, moment.variation);
+    let mut offered = variants.kind.choices().iter().filter(|it| (lesson.offers)(params, VARIANT, it.value));
+    // The correct protocol comes first. If it takes the option too, then that is no mistake.
+    offered.find(|it| answer(it.value).is_some_and(|answer| answer.has(option))).filter(|it| it.value != 0)
+}

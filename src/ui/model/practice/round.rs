@@ -1,0 +1,213 @@
+//! A round of questions: which are asked, which is shown, and how they were answered.
+
+use crate::homework::query::{unstuck, value};
+use crate::i18n::{Lang, say};
+use crate::questions::{Question, address_name, draw, is_same_case};
+use crate::ui::model::route::PRACTICE;
+use kit::joined;
+use practice::{Moment, Practice};
+
+pub const QUESTIONS: usize = 6;
+
+/// What an address asks for.
+#[derive(Copy, Clone, PartialEq, Debug)]
+pub enum Request {
+    /// `practice=1`: any round.
+    Any,
+    /// `practice=vote`: a round of the kind with this index.
+    Kind(usize),
+    /// `practice=vote.17`: a round that begins with this question.
+    Question(Moment),
+}
+
+impl Request {
+    /// The error names what is wrong with the address.
+    pub fn of(practice: &Practice, address: &str, lang: Lang) -> Result<Self, String> {
+        let asked = address.split_once('?').and_then(|(_, query)| value(query, PRACTICE)).unwrap_or("1");
+        // A question's id, `raft/vote/17`, is understood too.
+        let asked = asked.trim_start_matches(&format!("{}/", practice.lesson.about.id)).replace('/', ".");
+        let asked = Some(unstuck(&asked)).filter(|it| !it.is_empty()).unwrap_or(&asked);
+        if asked == "1" {
+            return Ok(Self::Any);
+        }
+        let (id, number) = asked.split_once('.').unwrap_or((asked, ""));
+        let kind = practice.kinds.iter().position(|it| it.id == id).ok_or_else(|| {
+            let kinds = joined(practice.kinds.iter().map(|it| it.id.to_owned()), ", ");
+            say!(
+                lang,
+                "This lesson has no kind of question called “{id}”. It has: {kinds}.",
+                "本课没有名为“{id}”的题型。现有题型：{kinds}。"
+            )
+        })?;
+        let pool = Vec::from_iter(practice.moments().into_iter().filter(|it| it.kind == kind));
+        match pool.iter().find(|it| number.parse() == Ok(it.number)) {
+            Some(moment) => Ok(Self::Question(*moment)),
+            None if number.is_empty() => Ok(Self::Kind(kind)),
+            None => Err(say!(
+                lang,
+                "There is no question “{asked}”. Those of “{id}” are numbered from 1 to {}. The link may be damaged.",
+                "没有题目“{asked}”。题型“{id}”的编号是 1 到 {}。链接可能已损坏。",
+                pool.len()
+            )),
+        }
+    }
+}
+
+#[derive(Copy, Clone, PartialEq, Debug)]
+pub enum Press {
+    /// Answers with the option at this index, or ticks it if several are right.
+    Option(usize),
+    /// A digit key. It names an option's value if the options are numbers, and else its place.
+    Digit(u8),
+    /// Marks the open question with whatever is ticked, or else goes to the next.
+    Forward,
+    Back,
+}
+
+/// One question of a round.
+#[derive(Copy, Clone, PartialEq, Debug)]
+pub struct Turn {
+    pub moment: Moment,
+    /// A bit for each chosen option.
+    chosen: u8,
+    /// `None` while it is open.
+    pub is_right: Option<bool>,
+}
+
+impl Turn {
+    pub fn has_chosen(&self, option: usize) -> bool {
+        self.chosen >> option & 1 == 1
+    }
+
+    pub fn is_blank(&self) -> bool {
+        self.chosen == 0
+    }
+
+    fn mark(&mut self, question: &Question) {
+        let mut options = question.prompt.options.iter().enumerate();
+        self.is_right = Some(options.all(|(index, it)| self.has_chosen(index) == question.answer.has(&it.id)));
+    }
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Round {
+    turns: Vec<Turn>,
+    /// The index of the turn that is shown. The summary comes after the last.
+    shown: usize,
+}
+
+impl Round {
+    /// Goes on with the `saved` round, unless the address asks for something else.
+    pub fn open(practice: &Practice, request: Request, saved: Option<&str>, seed: u64) -> Self {
+        let saved = saved.and_then(|text| Self::restore(practice, text));
+        let mut pool = practice.moments();
+        match (request, saved) {
+            (Request::Any, Some(saved)) => saved,
+            (Request::Question(asked), Some(saved)) if saved.turn().is_some_and(|it| it.moment == asked) => saved,
+            (Request::Any, None) => Self::of(practice, draw(pool, QUESTIONS, &[], seed)),
+            (Request::Kind(kind), _) => {
+                pool.retain(|it| it.kind == kind);
+                Self::of(practice, draw(pool, QUESTIONS, &[], seed))
+            }
+            (Request::Question(moment), _) => {
+                pool.retain(|it| *it != moment);
+                let mut round = Self::of(practice, draw(pool, QUESTIONS - 1, &[], seed));
+                round.turns.insert(0, Turn { moment, chosen: 0, is_right: None });
+                round
+            }
+        }
+    }
+
+    /// A round of other questions, which has each case that was missed in this one.
+    pub fn next(&self, practice: &Practice, seed: u64) -> Self {
+        let mut pool = practice.moments();
+        pool.retain(|moment| self.turns.iter().all(|it| it.moment != *moment));
+        Self::of(practice, draw(pool, QUESTIONS, &self.missed(), seed))
+    }
+
+    /// The plainer half of each kind's cases comes first. A strict order would hint at the answers.
+    fn of(practice: &Practice, moments: Vec<Moment>) -> Self {
+        let (plain, hard): (Vec<_>, Vec<_>) =
+            moments.into_iter().partition(|it| it.case * 2 < practice.kinds[it.kind].cases.len());
+        let turns = plain.into_iter().chain(hard).map(|moment| Turn { moment, chosen: 0, is_right: None });
+        Self { turns: turns.collect(), shown: 0 }
+    }
+
+    pub fn turns(&self) -> &[Turn] {
+        &self.turns
+    }
+
+    pub fn shown(&self) -> usize {
+        self.shown
+    }
+
+    /// `None` at the summary.
+    pub fn turn(&self) -> Option<Turn> {
+        self.turns.get(self.shown).copied()
+    }
+
+    /// `question` is that of the turn that is shown. An answer cannot be changed.
+    pub fn press(&mut self, press: Press, question: Option<&Question>) {
+        let open = self.turns.get_mut(self.shown).filter(|it| it.is_right.is_none());
+        match (press, open.zip(question)) {
+            (Press::Option(index), Some((turn, question))) if index < question.prompt.options.len() => {
+                turn.chosen ^= 1 << index;
+                if !question.prompt.is_choose_all {
+                    turn.mark(question);
+                }
+            }
+            (Press::Digit(digit), Some((_, question))) => {
+                let options = &question.prompt.options;
+                let index = match options.iter().any(|it| it.text.parse::<u64>().is_ok()) {
+                    true => options.iter().position(|it| it.text.parse() == Ok(digit)),
+                    false => usize::from(digit).checked_sub(1),
+                };
+                if let Some(index) = index {
+                    self.press(Press::Option(index), Some(question));
+                }
+            }
+            (Press::Option(_) | Press::Digit(_), _) => {}
+            (Press::Forward, Some((turn, question))) => turn.mark(question),
+            (Press::Forward, None) => self.shown = QUESTIONS.min(self.shown + 1),
+            (Press::Back, _) => self.shown = self.shown.saturating_sub(1),
+        }
+    }
+
+    /// How many answers were right, once all are given.
+    pub fn score(&self) -> Option<usize> {
+        self.turns.iter().map(|it| it.is_right.map(usize::from)).sum()
+    }
+
+    /// One question of each case that was missed.
+    pub fn missed(&self) -> Vec<Moment> {
+        let mut missed = Vec::new();
+        for turn in self.turns.iter().filter(|it| it.is_right == Some(false)) {
+            if !missed.iter().any(|it| is_same_case(it, &turn.moment)) {
+                missed.push(turn.moment);
+            }
+        }
+        missed
+    }
+
+    /// The round as text: `1 vote.17:2:true kept.3:0: …`.
+    pub fn save(&self, practice: &Practice) -> String {
+        let turns = self.turns.iter().map(|it| {
+            let result = it.is_right.map(|is_right| is_right.to_string()).unwrap_or_default();
+            format!("{}:{}:{result}", address_name(practice, &it.moment), it.chosen)
+        });
+        format!("{} {}", self.shown, joined(turns, " "))
+    }
+
+    fn restore(practice: &Practice, text: &str) -> Option<Self> {
+        let (pool, (shown, turns)) = (practice.moments(), text.split_once(' ')?);
+        let turn = |word: &str| {
+            let (name, rest) = word.split_once(':')?;
+            let (chosen, result) = rest.split_once(':')?;
+            let moment = *pool.iter().find(|it| address_name(practice, it) == name)?;
+            Some(Turn { moment, chosen: chosen.parse().ok()?, is_right: result.parse().ok() })
+        };
+        let round = Self { turns: turns.split(' ').map(turn).collect::<Option<_>>()?, shown: shown.parse().ok()? };
+        let is_in_order = round.turns.get(..round.shown)?.iter().all(|it| it.is_right.is_some());
+        (round.turns.len() == QUESTIONS && is_in_order).then_some(round)
+    }
+}

@@ -1,0 +1,103 @@
+//! The picture of two runs that are the same to one node: what happens in only one of them, and how the others end up.
+
+use super::markup::{element, fields, own_node, revealed_node, text};
+use super::perspective::{Perspective, label};
+use crate::i18n::say;
+use crate::questions::Question;
+use crate::questions::Told;
+use crate::session::{EventKind, Playable, Rank, RecordHead};
+use crate::sim::{Input, MessageFault, Micros, NodeId};
+use practice::Moment;
+
+/// How many events and other nodes are drawn for each run.
+const EVENTS_MAX: usize = 5;
+const NODES_MAX: usize = 4;
+
+/// `None` if the question has no twin.
+pub fn both_runs(question: &Question, seen: &Perspective) -> Option<String> {
+    let lang = question.lang;
+    let twin = Question::new(question.practice, Moment { link: question.moment.twin?, ..question.moment }, lang);
+    let differs = |id: &NodeId| {
+        revealed_node(question.reader(), *id, None, lang) != revealed_node(twin.reader(), *id, None, lang)
+    };
+    let nodes =
+        Vec::from_iter(seen.others.iter().copied().filter(|id| seen.others.len() == 1 || differs(id)).take(NODES_MAX));
+    let state = fields(&question.prompt.state, &question.explanation.deciding);
+    let own = own_node(seen.reader, seen.me, &question.prompt.role, &state, lang);
+    let draw = |run: &Question, title: &str, differences: String| {
+        let heading = element("h3", "", &(text("span", "", title) + &text("b", "", &run.marked.truth)));
+        let others = String::from_iter(nodes.iter().map(|id| revealed_node(run.reader(), *id, None, lang)));
+        element(
+            "div",
+            "twin",
+            &(heading + &own + &element("ol", "twin__events", &differences) + &element("div", "twin__others", &others)),
+        )
+    };
+    let (first, second) = (events(question), events(&twin));
+    let one = draw(question, lang.pick("One run:", "一次运行："), differences(&first, &second, seen));
+    Some(one + &draw(&twin, lang.pick("Another run:", "另一次运行："), differences(&second, &first, seen)))
+}
+
+#[derive(PartialEq)]
+struct Event {
+    at: Micros,
+    /// Events with a lower number are drawn first when there is no room for all.
+    priority: u8,
+    class: &'static str,
+    markup: String,
+}
+
+fn events(run: &Question) -> Vec<Event> {
+    let (reader, lang, me) = (run.reader(), run.lang, run.marked.me);
+    let faults = run.run.events(None, run.run.record_count() as usize, None, &[EventKind::Fault], lang);
+    let event = |record: RecordHead| {
+        let content = reader.content(record.id, lang)?;
+        let (priority, class, markup) = match content {
+            // The loss itself is drawn.
+            Told::Input(Input::Message(_, MessageFault::Drop), _) => return None,
+            Told::Input(..) => {
+                (0, "twin__fault", text("span", "", &faults.iter().find(|it| it.id == record.id)?.words))
+            }
+            Told::Noted(node, words) => {
+                let priority = if run.run.rank(record.id)? == Rank::Major { 2 } else { 4 };
+                let priority = priority - u8::from(words.contains(&reader.name(me)));
+                (priority, "", text("span", "", &format!("{} {words}", reader.name(node))))
+            }
+            Told::Delivered(from, to, _) | Told::Lost(from, to, ..) => {
+                let is_lost = matches!(content, Told::Lost(..));
+                let fate = if is_lost { lang.pick("✕ lost", "✕ 丢失") } else { lang.pick("arrives", "送达") };
+                let route = format!("{} → {}", reader.name(from), reader.name(to));
+                let markup = text("span", "", &route)
+                    + &text("b", "", &label(reader.label(record.id, lang)?.0))
+                    + &text("i", "", fate);
+                let priority =
+                    2 + u8::from(!is_lost) + u8::from(from != me && to != me) + u8::from(reader.is_periodic(record.id));
+                (priority, if is_lost { "twin__message twin__message--lost" } else { "twin__message" }, markup)
+            }
+            _ => return None,
+        };
+        Some(Event { at: record.at, priority, class, markup })
+    };
+    reader.records().filter_map(event).collect()
+}
+
+/// The main events of one run that the other lacks, in order.
+fn differences(own: &[Event], other: &[Event], seen: &Perspective) -> String {
+    let mut shown: Vec<&Event> = Vec::new();
+    for event in own.iter().filter(|it| !other.contains(it)) {
+        if shown.iter().all(|it| it.markup != event.markup) {
+            shown.push(event);
+        }
+        if shown.len() > EVENTS_MAX {
+            shown.remove((0..shown.len()).max_by_key(|it| shown[*it].priority).unwrap_or(0));
+        }
+    }
+    if shown.is_empty() {
+        return text(
+            "li",
+            "quiet",
+            &say!(seen.lang, "The other run's events do not happen here.", "另一次运行所列的事件在这里没有发生。"),
+        );
+    }
+    shown.iter().map(|it| element("li", it.class, &(text("small", "", &seen.ago(it.at)) + &it.markup))).collect()
+}
