@@ -26,6 +26,7 @@ macro_rules! practice {
 
 practice! {
     retry_practice: lesson_retry;
+    heartbeat_practice: lesson_heartbeat;
     consistent_hashing_practice: lesson_consistent_hashing;
     voting_practice: lesson_voting;
     raft_practice: lesson_raft;

@@ -55,7 +55,8 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let (label, full) = (|packet| group::capsule(packet, lang), |packet| packet_words(packet, lang));
     kit::messages! { wanted, match message {
         Heartbeat { .. } => Periodic Asks "H" "on_heartbeat" ("heartbeat", "心跳");
-        Ack { .. } => Periodic Acks "ok" "on_ack" ("heard you", "收到"), ("heartbeat received", "心跳已收到");
+        Ack { sent_at } => Periodic Acks "ok" "on_ack" ("heard you", "收到"),
+            ("heartbeat received: the one sent at {} ms", "心跳已收到：发出于 {} 毫秒的那一次", sent_at / 1_000);
         Stop { .. } => Control Asks "X" "on_stop" ("stop!", "停止！"), ("stop", "停止");
         Stopped => Control Answers "off" "on_stopped" ("stopped", "已停止");
         Swim(it) if it.kind == Kind::PingReq => Control Asks "R" "on_packet" {label(it)}, {full(it)};
