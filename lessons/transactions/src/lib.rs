@@ -7,6 +7,8 @@ mod books;
 mod experiments;
 mod history;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod setup;
@@ -21,5 +23,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct TransactionsLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(TransactionsLesson);

@@ -15,10 +15,10 @@ use kit::spot;
 
 pub const PROMISED: Tint = Tint(1);
 pub const PRE_COMMITTED: Tint = Tint(2);
-const BOOKED: Tint = Tint(3);
+pub const BOOKED: Tint = Tint(3);
 const COMPENSATED: Tint = Tint(5);
 const LOSS: Tint = Tint(6);
-const CANCELLED: Tint = Tint(7);
+pub const CANCELLED: Tint = Tint(7);
 
 const COLUMNS: &[Column] = &[
     Column::fact("balance", ("balance", "余额")),

@@ -1,6 +1,8 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod practice;
+
 testkit::lesson_tests!(lesson_transactions::ENTRY, lacks {});
 
 #[test]
