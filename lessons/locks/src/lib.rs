@@ -6,6 +6,8 @@
 mod experiments;
 mod facts;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod setup;
@@ -17,5 +19,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct LocksLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(LocksLesson);
