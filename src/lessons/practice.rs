@@ -28,6 +28,7 @@ practice! {
     retry_practice: lesson_retry;
     heartbeat_practice: lesson_heartbeat;
     consistent_hashing_practice: lesson_consistent_hashing;
+    logs_and_clocks_practice: lesson_logs_and_clocks;
     locks_practice: lesson_locks;
     transactions_practice: lesson_transactions;
     voting_practice: lesson_voting;
