@@ -32,6 +32,7 @@ practice! {
     locks_practice: lesson_locks;
     transactions_practice: lesson_transactions;
     voting_practice: lesson_voting;
+    broadcast_practice: lesson_broadcast;
     raft_practice: lesson_raft;
     paxos_practice: lesson_paxos;
 }

@@ -3,6 +3,8 @@
 mod chats;
 mod experiment;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod setup;
@@ -14,5 +16,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct BroadcastLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(BroadcastLesson);
