@@ -33,6 +33,7 @@ practice! {
     transactions_practice: lesson_transactions;
     voting_practice: lesson_voting;
     broadcast_practice: lesson_broadcast;
+    consistency_practice: lesson_consistency;
     raft_practice: lesson_raft;
     paxos_practice: lesson_paxos;
 }

@@ -4,6 +4,8 @@ mod experiment;
 mod lamps;
 mod monitors;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 mod properties;
 pub mod protocol;
 mod setup;
@@ -16,5 +18,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct ConsistencyLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(ConsistencyLesson);
