@@ -32,6 +32,7 @@ practice! {
     locks_practice: lesson_locks;
     transactions_practice: lesson_transactions;
     voting_practice: lesson_voting;
+    quorum_replication_practice: lesson_quorum_replication;
     broadcast_practice: lesson_broadcast;
     consistency_practice: lesson_consistency;
     raft_practice: lesson_raft;

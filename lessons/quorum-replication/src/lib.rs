@@ -5,6 +5,8 @@
 
 mod experiments;
 mod outlook;
+#[cfg(not(test))]
+mod practice;
 pub mod properties;
 pub mod protocol;
 mod setup;
@@ -18,5 +20,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct QuorumReplicationLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(QuorumReplicationLesson);

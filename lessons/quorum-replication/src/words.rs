@@ -12,6 +12,9 @@ use kit::scene::Tint;
 use kit::session::{Handled, MessageRow, NoteRow, Returned, Wanted, Wording};
 use kit::{joined, phrases, strung};
 
+/// The parameters allow five replicas and two stand-ins.
+const SERVERS_MAX: u16 = 7;
+
 /// A value, or the trace of a deletion.
 pub fn value(value: Option<Value>) -> String {
     value.map_or_else(|| "×".to_owned(), |value| value.to_string())
@@ -31,6 +34,13 @@ pub fn vector(vector: &VersionVector, quorums: &Quorums) -> String {
 /// The values of a copy.
 fn values(register: &Register) -> String {
     joined(register.siblings.iter().map(|one| value(one.value)), ", ")
+}
+
+/// The values of a copy, and the entries of its vector that are not zero.
+fn versioned(register: &Register, lang: Lang) -> String {
+    let counts = (0..SERVERS_MAX).map(NodeId).map(|id| (id, register.vector.last_at(id)));
+    let entries = counts.filter(|(_, count)| *count > 0).map(|(id, count)| format!("S{id}:{count}"));
+    say!(lang, "{} (vector {})", "{}（向量 {}）", values(register), joined(entries, " "))
 }
 
 /// The shortest description of a client's command.
@@ -176,7 +186,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Unknown { .. } => Client Answers "?" "on_silence" ("too few copies", "副本不足"),
             ("too few answers: the outcome is unknown", "应答不足：结果未知");
         Write { register, .. } => Data Asks "Wr" "merged" ("store", "保存") + {chip(register)},
-            ("take this into your copy: {}", "并入你的副本：{}", values(register));
+            ("take this into your copy: {}", "并入你的副本：{}", versioned(register, lang));
         Rewrite(.., register) => Data Asks "Wr" "merged" ("store", "保存") + {chip(register)},
             ("confirm this in the current epoch: {}", "请在当前纪元确认：{}", values(register));
         Written { .. } => Data Answers "ok" "count" ("stored", "已保存"), ("it is in my copy", "已并入副本");
@@ -192,7 +202,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Compare(_) | Keyed(..) => Periodic Asks "=" "on_copy_message" ("same copy?", "副本一致吗？"),
             ("do you know the same writes as I?", "你知道的写入和我一样吗？");
         Sync { register, .. } => Data Answers "S" "merged" ("I have", "我有") + {chip(register)},
-            ("no, I have {}", "不一样，我有 {}", values(register));
+            ("no, I have {}", "不一样，我有 {}", versioned(register, lang));
         Fetch { .. } => Control Asks "F" "on_copy_message" ("copy?", "副本？"), ("my disk is empty: what do you have?", "我的磁盘是空的：你有什么？");
         Copy { register, .. } | CompleteCopy(_, register) => Data Answers "F+" "on_fetched" ("I have", "我有") + {chip(register)},
             ("I have {}", "我有 {}", values(register));

@@ -1,4 +1,6 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod practice;
+
 testkit::lesson_tests!(lesson_quorum_replication::ENTRY, lacks {});
