@@ -29,6 +29,7 @@ practice! {
     heartbeat_practice: lesson_heartbeat;
     consistent_hashing_practice: lesson_consistent_hashing;
     logs_and_clocks_practice: lesson_logs_and_clocks;
+    message_log_practice: lesson_message_log;
     locks_practice: lesson_locks;
     transactions_practice: lesson_transactions;
     voting_practice: lesson_voting;

@@ -4,6 +4,8 @@ mod cluster;
 mod experiment;
 mod properties;
 // Public only for this lesson's tests.
+#[cfg(not(test))]
+mod practice;
 #[doc(hidden)]
 pub mod protocol;
 mod setup;
@@ -15,5 +17,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct MessageLogLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(MessageLogLesson);

@@ -70,7 +70,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             ("fetch after offset {} of epoch {}", "拉取偏移量 {}（纪元 {}）之后的记录", end.offset, end.epoch);
         Records { entries, watermark, .. } if entries.is_empty() => Periodic Answers "ok" "on_records" ("watermark {watermark}", "水位线 {watermark}");
         Records { entries, .. } => Data Answers "R" "on_records" ("copy", "复制") + {batch(entries)};
-        Diverged { limit, .. } => Control Answers "X" "on_diverged" ("cut after {}", "截到 {}", limit.offset),
+        Diverged { limit, .. } => Control Answers "X" "on_diverged" ("logs differ", "日志分歧"),
             ("keep nothing after offset {} or epoch {}", "偏移量 {} 或纪元 {} 之后的都不要保留", limit.offset, limit.epoch);
         Poll { offset } => Periodic Asks "H" "on_poll" ("poll", "轮询"), ("poll for offset {offset}", "轮询偏移量 {offset}");
         Deliver { number, .. } => Client Answers "D" "on_deliver" ("deliver", "投递") + {chip(*number)};
