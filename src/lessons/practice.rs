@@ -27,6 +27,7 @@ macro_rules! practice {
 practice! {
     retry_practice: lesson_retry;
     heartbeat_practice: lesson_heartbeat;
+    isolation_practice: lesson_isolation;
     consistent_hashing_practice: lesson_consistent_hashing;
     logs_and_clocks_practice: lesson_logs_and_clocks;
     message_log_practice: lesson_message_log;

@@ -5,6 +5,8 @@ mod bank;
 mod experiment;
 mod properties;
 // Public only for this lesson's tests.
+#[cfg(not(test))]
+mod practice;
 #[doc(hidden)]
 pub mod protocol;
 mod setup;
@@ -17,5 +19,8 @@ mod words;
 /// The lesson.
 #[derive(Copy, Clone, Debug)]
 pub struct IsolationLesson;
+
+#[cfg(not(test))]
+pub use self::practice::PRACTICE;
 
 kit::lesson!(IsolationLesson);

@@ -2,5 +2,6 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod known;
+mod practice;
 
 testkit::lesson_tests!(lesson_isolation::ENTRY, lacks {});

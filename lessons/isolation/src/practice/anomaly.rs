@@ -1,0 +1,240 @@
+//! `isolation/anomaly`: the name of what went wrong between two transactions.
+
+use super::by_name;
+use crate::anomalies::{dependency_cycle, dirty_read, lost_update_by_stamps, read_skew};
+use crate::bank::{C1, C2, stored};
+use crate::protocol::{self, Isolation, Key, Message, Note, Statement};
+use crate::words::{name, tint};
+use engine::i18n::{Lang, say};
+use kit::scene::Tint;
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use serde::Serialize;
+
+// Each is both an option and a case.
+const DIRTY_READ: &str = "dirty-read";
+const LOST_UPDATE: &str = "lost-update";
+const READ_SKEW: &str = "read-skew";
+const WRITE_SKEW: &str = "write-skew";
+const NONE: &str = "none";
+
+#[derive(Serialize)]
+pub struct Anomaly {
+    /// In the order in which the database ran them.
+    history: Vec<Row>,
+}
+
+#[derive(Serialize)]
+struct Row {
+    client: u16,
+    statement: Action,
+}
+
+#[derive(Copy, Clone, Serialize)]
+#[serde(rename_all = "lowercase")]
+enum Action {
+    Get(#[serde(serialize_with = "by_name")] Key, i64),
+    Put(#[serde(serialize_with = "by_name")] Key, i64),
+    Commit,
+}
+
+/// A read of an account that the other client writes, earlier or later.
+#[derive(Copy, Clone)]
+struct Dependency {
+    /// The indexes of the read and the write.
+    rows: [usize; 2],
+    reader: u16,
+    writer: u16,
+    key: Key,
+    read: i64,
+    written: i64,
+}
+
+impl Kind for Anomaly {
+    type P = Isolation;
+    const ID: &str = "anomaly";
+    const FORM: Form = Form::WorkOut;
+    const SECTION: &str = "explain.levels";
+    const CASES: &[Case] = &[
+        Case::new(DIRTY_READ, "A read of an uncommitted write", "读到尚未提交的写入").answered(DIRTY_READ),
+        Case::new(LOST_UPDATE, "A write over a change that it never saw", "覆盖了没见过的修改").answered(LOST_UPDATE),
+        Case::new(NONE, "Transactions that overlap without harm", "事务交错执行，但没有异常").answered(NONE),
+        Case::new(READ_SKEW, "Reads from before and after a commit", "两次读取分别在一次提交的前后")
+            .answered(READ_SKEW),
+        Case::new(WRITE_SKEW, "Each changes what the other has read", "各自修改了对方读过的账户").answered(WRITE_SKEW),
+    ];
+
+    fn rule(lang: Lang) -> &'static str {
+        lang.pick(
+            "A dirty read sees another's uncommitted write. An update is lost when a transaction overwrites a change made after its read. Read skew is reading values that were never current together. In write skew, two transactions write different accounts, and each has read the old value of the other's.",
+            "脏读是读到别人尚未提交的写入。丢失更新是事务覆盖了别人在它读取之后所做的修改。读偏斜是读到的几个值从未同时是最新的。写偏斜是两个事务写不同的账户，而各自都读了对方所写账户的旧值。",
+        )
+    }
+
+    fn given(view: &View<'_, Isolation>) -> Option<Self> {
+        let (_, Message::Do(_, Statement::Commit)) = view.message()? else { return None };
+        let (world, trace) = view.everything()?;
+        if [C1, C2].iter().any(|id| stored(world).committed[id.index()] != 1) {
+            return None;
+        }
+        let mut history = Vec::new();
+        for (_, note) in kit::notes(trace) {
+            let Note::Answered { client, statement, answer } = *note else { continue };
+            let statement = match (statement, answer) {
+                (Statement::Get(key), protocol::Answer::Value(value)) => Action::Get(key, value),
+                (Statement::Put(key, value), protocol::Answer::Ok) => Action::Put(key, value),
+                (Statement::Commit, protocol::Answer::Ok) => Action::Commit,
+                _ => return None,
+            };
+            history.push(Row { client: client.0, statement });
+        }
+        let turns = history.windows(2).filter(|it| it[0].client != it[1].client).count();
+        (turns > 1).then_some(Self { history })
+    }
+
+    fn prompt(&self, lang: Lang) -> Prompt {
+        let question = lang.pick(
+            "Every account holds 50 at first. Which anomaly does this history show?",
+            "每个账户起初都是 50。这段历史中出现了哪种异常？",
+        );
+        let mut prompt = Prompt::new(lang.pick("Two transactions have overlapped.", "两个事务交错执行。"), question)
+            .headings([say!(lang, "time", "时间"), name(C1), name(C2)])
+            .option(DIRTY_READ, lang.pick("A dirty read", "脏读"))
+            .option(LOST_UPDATE, lang.pick("A lost update", "丢失更新"))
+            .option(READ_SKEW, lang.pick("Read skew", "读偏斜"))
+            .option(WRITE_SKEW, lang.pick("Write skew", "写偏斜"))
+            .option(NONE, lang.pick("None of these", "以上都没有"))
+            .ordered();
+        for (index, row) in self.history.iter().enumerate() {
+            let mut cells = [Value::words(""), Value::words("")];
+            cells[usize::from(row.client - 1)] = match row.statement {
+                Action::Get(key, value) => Value::chip(say!(lang, "get {key}={value}", "读 {key}={value}"), tint(key)),
+                Action::Put(key, value) => Value::chip(say!(lang, "put {key}={value}", "写 {key}={value}"), tint(key)),
+                Action::Commit => Value::chip(lang.pick("commit", "提交"), Tint::NEUTRAL),
+            };
+            prompt = prompt.state(Field::new(&index.to_string(), &(index + 1).to_string(), cells));
+        }
+        prompt
+    }
+
+    /// Leaves out a history with two anomalies, and one that the reasons do not fit.
+    fn answer(&self, outcome: &Outcome<'_, Isolation>) -> Option<Answer> {
+        let (world, trace) = (outcome.world, outcome.trace);
+        let skew = read_skew(&mut Default::default(), world, trace);
+        let anomaly = match (dirty_read(world, trace), lost_update_by_stamps(world, trace), skew) {
+            (Some(_), None, None) => DIRTY_READ,
+            (None, Some(_), None) => LOST_UPDATE,
+            (None, None, Some(_)) => READ_SKEW,
+            (None, None, None) => dependency_cycle(&mut Default::default(), world, trace).map_or(NONE, |_| WRITE_SKEW),
+            _ => return None,
+        };
+        self.reason(anomaly, Lang::En).map(|_| Answer::one(anomaly))
+    }
+
+    fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
+        let case = Self::CASES.iter().map(|it| it.id).find(|id| answer.has(id)).unwrap_or(NONE);
+        let (rows, reason) = self.reason(case, lang).expect("only a history with a reason gets an answer");
+        rows.into_iter().fold(Explanation::new(case, reason), |so_far, row| {
+            so_far.outline_value(&row.to_string(), usize::from(self.history[row].client - 1))
+        })
+    }
+}
+
+impl Anomaly {
+    fn dependencies(&self) -> Vec<Dependency> {
+        let mut all = Vec::new();
+        for (get_row, get) in self.history.iter().enumerate() {
+            for (put_row, put) in self.history.iter().enumerate().filter(|(_, it)| it.client != get.client) {
+                if let (Action::Get(key, read), Action::Put(put_key, written)) = (get.statement, put.statement)
+                    && key == put_key
+                {
+                    all.push(Dependency {
+                        rows: [get_row, put_row],
+                        reader: get.client,
+                        writer: put.client,
+                        key,
+                        read,
+                        written,
+                    });
+                }
+            }
+        }
+        all
+    }
+
+    /// The rows that show an anomaly, and the words.
+    fn reason(&self, anomaly: &str, lang: Lang) -> Option<(Vec<usize>, String)> {
+        let (seen, missed): (Vec<_>, Vec<_>) = self.dependencies().into_iter().partition(|it| it.read == it.written);
+        let commit_row = |client: u16| self.history.iter().rposition(|it| it.client == client);
+        let missed_by = |client: u16| missed.iter().copied().find(|it| it.reader == client);
+        Some(match anomaly {
+            DIRTY_READ => {
+                let Dependency { rows, reader, writer, key, read, .. } = *seen.first()?;
+                let commit = commit_row(writer)?;
+                (
+                    vec![rows[0], rows[1], commit],
+                    say!(
+                        lang,
+                        "C{reader} reads {key}={read} at time {}, but C{writer} commits that write only at time {}. That is a dirty read, even though the commit follows: C{writer} could still have aborted.",
+                        "C{reader} 在时刻 {} 读到 {key}={read}，而 C{writer} 到时刻 {} 才提交这次写入。即使后来提交了，这也是脏读，因为当时 C{writer} 仍可能中止。",
+                        rows[0] + 1,
+                        commit + 1
+                    ),
+                )
+            }
+            LOST_UPDATE => {
+                let Dependency { rows, reader, writer, key, read, written } = missed_by(self.history.last()?.client)?;
+                let last_put = self
+                    .history
+                    .iter()
+                    .rposition(|it| matches!(it.statement, Action::Put(put_key, _) if put_key == key))?;
+                (
+                    vec![rows[0], rows[1], last_put],
+                    say!(
+                        lang,
+                        "C{reader} reads {key}={read}, and C{writer} then commits {key}={written}. C{reader} overwrites that without having seen it, so C{writer}'s update is lost. Both write the same account, whereas write skew needs two.",
+                        "C{reader} 读到 {key}={read}，随后 C{writer} 提交了 {key}={written}。C{reader} 没见过这个值就把它覆盖了，于是 C{writer} 的更新丢失。双方写的是同一个账户，而写偏斜写的是不同的账户。"
+                    ),
+                )
+            }
+            READ_SKEW => {
+                let Dependency { rows, reader, writer, key, read, .. } = *seen.first()?;
+                let old = missed_by(reader)?;
+                (
+                    vec![old.rows[0], commit_row(writer)?, rows[0]],
+                    say!(
+                        lang,
+                        "C{reader} reads {}={} before C{writer}'s commit, which changes both accounts, and {key}={read} after it. Both values were committed, so neither read is dirty. But they were never current together: that is read skew.",
+                        "C{writer} 的提交同时修改了两个账户，C{reader} 在它之前读到 {}={}，在它之后读到 {key}={read}。两个值都已提交，所以不是脏读；但它们从未同时是最新的，这就是读偏斜。",
+                        old.key,
+                        old.read
+                    ),
+                )
+            }
+            WRITE_SKEW => {
+                let (one, other) = (missed_by(C1.0)?, missed_by(C2.0)?);
+                (
+                    [one.rows, other.rows].concat(),
+                    say!(
+                        lang,
+                        "C1 reads the old {0} and writes {1}, while C2 reads the old {1} and writes {0}. Run one after the other, the second would have seen the first's write. They write different accounts, so no update is lost: that is write skew.",
+                        "C1 读了 {0} 的旧值并写 {1}，C2 读了 {1} 的旧值并写 {0}。若逐个执行，后者必定能看到前者的写入。双方写的是不同的账户，没有更新丢失，这是写偏斜。",
+                        one.key,
+                        other.key
+                    ),
+                )
+            }
+            _ => {
+                let order = missed.first().map(|it| (it.reader, it.writer));
+                let (first, second) = order.or(seen.first().map(|it| (it.writer, it.reader)))?;
+                (
+                    missed.iter().chain(&seen).map(|it| it.rows[0]).collect(),
+                    say!(
+                        lang,
+                        "Every read returns a committed value. The reads and the final balances are the same as if all of C{first} had run before C{second}. So the history is serializable, although the transactions overlap.",
+                        "每次读到的都是已提交的值。读取结果和最终余额，都与先执行完 C{first}、再执行 C{second} 时相同。所以两个事务虽然交错，这段历史仍是可串行化的。"
+                    ),
+                )
+            }
+        })
+    }
+}
