@@ -14,6 +14,7 @@ mod cli_lang;
 mod cli_lin;
 mod cli_measure;
 mod cli_offers;
+mod cli_questions;
 mod cli_serve;
 mod code;
 mod common;
