@@ -22,7 +22,7 @@ const TEXTS = {
   },
 };
 
-const MARGIN = '.my-courses { padding: 1rem; }';
+const MARGIN = '.teach:has(.my-courses) { margin: -1rem; padding: 1rem; }';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -44,7 +44,8 @@ try {
     await page.locator('.moment-form [type=submit]').click();
     await grade(page, texts);
     await shoot('marks', '[data-role=marks]');
-    await shoot('my-courses', '.my-courses');
+    await open(page, '#/teach/courses', '.my-courses');
+    await shoot('my-courses', '.teach');
     await open(page, '#/lesson/workshop?task=exactly-once', '.cm-content');
     await shoot('workshop');
     await open(page, '#/lesson/retry?card=lost-reply&lecture=1', '.hall__caption li');
@@ -99,7 +100,7 @@ async function grade(page, { weeks, students }) {
   await page.locator('.task [data-role=hand-in]').click({ timeout: 120_000 });
   await page.locator('dialog [data-role=name]').fill(students[0]);
   const line = await page.locator('dialog textarea').inputValue();
-  await open(page, '#/teach', '[data-role=grading]');
+  await open(page, '#/teach/grade', '[data-role=grading]');
   for (const course of courses) await page.locator('[data-role=earlier]').fill(course);
   await page.locator('[data-role=grading] textarea').fill(`${line}\n${line.replace(/^.*?,/, `${students[1]} (1002),`)}`);
   await page.locator('[data-role=grading] .btn--primary').click();

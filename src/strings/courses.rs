@@ -1,27 +1,61 @@
-//! The strings of *My courses*.
+//! The strings of the page for teachers.
 
 // Native tests leave out the views, which read most of these.
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 
 super::tables! {
-    /// The strings of its list and its file.
+    /// The strings of its views, and of the file of *My courses*.
     CourseStrings
+
+    // The views
+    lecture: "Lecture", "讲课";
+    quizzes: "Quizzes and exams", "测验与考试";
+    grade: "Grade", "批改";
+
+    // Quizzes and exams
+    in_class: "Ask the class", "课堂提问";
+    in_class_note: "A round of practice has six questions from real runs, and earns no marks. Press P there to present it, and let the class vote.",
+        "一轮练习有六道题，都取自真实的运行，不计分。打开后按 P 演示，让全班投票。";
+    in_class_lesson: "Lesson to practise", "要练习的课";
+    in_class_open: "Open its practice", "打开练习";
+    sheet: "Print a worksheet", "打印学习单";
+    sheet_note: "The sheet has all of a guide's questions and tasks. The answers are in the guide, which students can open too.",
+        "学习单包含教师指南中的全部问题和任务。答案在指南中，学生也能打开。";
+    sheet_lesson: "Lesson to print", "要打印的课";
+    sheet_answers: "Guide with answers", "带答案的指南";
 
     // The list
     name: "My courses", "我的课程安排";
-    intro: "The courses, stories and briefs that you make are listed here. They are kept in this browser only, and Safari deletes them if you use it on seven days without opening this site. Save the file as a backup, or to move them to another computer.",
-        "你制作的课程安排、故事和委托都列在这里。它们只保存在这个浏览器中；如果你有七天用过 Safari 却没有打开本站，Safari 就会删除它们。请保存为文件，用作备份，或带到另一台电脑。";
+    empty: "To set homework, press “New course”. Choose lessons and tasks, and give your class one link, or a SCORM package. Your courses, stories and briefs will be listed here.",
+        "要布置作业，请点击“新建课程安排”。选好课和任务，给全班一个链接或一个 SCORM 课件包。你的课程安排、故事和委托都会列在这里。";
+    courses: "Courses", "课程安排";
+    stories: "Stories", "故事";
+    briefs: "Briefs", "委托";
     course: "Course", "课程安排";
     story: "Story", "故事";
     brief: "Brief", "委托";
-    tasks: "Tasks: {0}", "{0} 个任务";
-    own_seeds: "Own seeds", "各自的种子";
+    no_lesson: "No lesson yet", "还没有选课";
+    one_story: "1 story", "1 个故事";
+    story_count: "{0} stories", "{0} 个故事";
+    one_task: "1 task", "1 个任务";
+    tasks: "{0} tasks", "{0} 个任务";
+    one_moment: "1 moment", "1 个片刻";
+    moments: "{0} moments", "{0} 个片刻";
+    your_story: "your story “{0}”", "你的故事“{0}”";
+    own_seeds: "own seeds", "各自的种子";
     version: "{0} (version {1})", "{0}（版本 {1}）";
     draft: "Draft", "草稿";
+    draft_changed: "Draft · changed {0}", "草稿 · {0}修改";
+    changed: "Changed {0}", "{0}修改";
+    handed_out: "Handed out", "已发出";
+    handed_out_on: "Handed out {0}", "{0}发出";
+    today: "today", "今天";
+    on_day: "on {0}", "{0}";
     new_course: "New course", "新建课程安排";
     save_all: "Save all as a file", "全部保存为文件";
     restore: "Restore from a file…", "从文件恢复……";
-    open: "Open", "打开";
+    try_brief: "Try it", "试玩";
+    more: "More for “{0}”", "“{0}”的更多操作";
     duplicate: "Make a copy", "创建副本";
     copy_suffix: " (copy)", "（副本）";
     rename: "Rename", "重命名";
@@ -48,6 +82,12 @@ super::tables! {
     choose: "Choose one of your courses…", "选择你的课程安排……";
 
     // The file
+    kept_here: "Your work is kept in this browser only. Safari deletes it after seven days of use without a visit here. {0}",
+        "这些内容只保存在这个浏览器中；如果你有七天用过 Safari 却没有打开本站，Safari 就会删除它们。{0}";
+    backup_none: "Save the file as a backup.", "请保存为文件，用作备份。";
+    backup_whole: "No entry has changed since your last backup.", "上次备份之后，各项都没有改动。";
+    backup_lacks_one: "1 entry has changed since your last backup.", "上次备份之后，有 1 项改动过。";
+    backup_lacks: "{0} entries have changed since your last backup.", "上次备份之后，有 {0} 项改动过。";
     restored: "Restored from {0}. Added: {1}. Here already: {2}. Nothing was replaced.", "已从 {0} 恢复：新增 {1} 项，原本已有 {2} 项。没有替换任何内容。";
     not_restored: "{0} was not restored, and nothing was changed. {1}", "未能从 {0} 恢复，原有内容没有变动。{1}";
     item_not_restored: "{0} {1} of the file was not restored. {2}", "文件中的第 {1} 个{0}未能恢复。{2}";

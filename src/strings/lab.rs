@@ -41,6 +41,7 @@ tables! {
 
     // Grading
     grade_title: "Grade homework", "批改作业";
+    grade_hand_ins: "The hand-ins", "学生提交的作业";
     grade_intro: "Choose or drop what your platform gives you: a ZIP file, a folder, or the export of a form. You can also paste lines. Every run is played again in this browser, and nothing is sent anywhere.",
         "选择或拖入平台给出的内容：ZIP 文件、文件夹，或表单导出的文件；也可以直接粘贴文字。每次运行都会在本浏览器中重放，不会发送到任何地方。";
     grade_lines: "Student submissions", "学生提交的内容";
@@ -62,25 +63,18 @@ tables! {
 
     // A teacher makes a course
     teach_lecture: "Give a lecture", "讲一堂课";
-    teach_lecture_note: "A clicker drives a lesson's stories, questions and playgrounds. Each lesson's guide has its questions, solutions and a worksheet.",
-        "一课的讲解、提问和试验场都可以用翻页笔操作。每课的教师指南都有提问、解答和学习单。";
-    teach_set: "Set homework", "布置作业";
-    teach_set_note: "Choose lessons and tasks, and give your class one link, or a SCORM package for your learning platform. Nobody needs an account.",
-        "选好课和任务，给全班一个链接，或者一个可导入教学平台的 SCORM 包。谁都不需要注册。";
+    teach_lecture_note: "A clicker drives a lesson's stories, questions and playgrounds.", "一课的讲解、提问和试验场都可以用翻页笔操作。";
+    teach_prepare: "Prepare a lesson", "备课";
     manual: "Manual", "使用手册";
     manual_lecture: "A first lecture", "第一堂课";
     manual_term: "A course for a term", "安排一个学期";
     manual_moodle: "How to set work in Moodle", "如何在 Moodle 中布置作业";
     manual_publishing: "How to publish the site", "如何发布网站";
     manual_grading: "How to grade", "如何批改";
-    teach_marks: "Get the marks", "批改作业";
-    teach_marks_note: "Open the files that students handed in. Every run is replayed in your browser, and the marks go into your gradebook's file.",
-        "打开学生提交的文件。每次运行都会在你的浏览器里重放，成绩可以填入成绩册文件。";
     teach_offline: "Teach without a network", "没有网络也能上课";
     teach_offline_note: "Save the site in this browser before you go to the lecture hall.", "去教室之前，先把整个网站保存在这个浏览器里。";
     teach_paths: "Start from a path", "从一条路线开始";
     teach_path_minutes: "Their first stories take {0} minutes in all.", "各课的第一个故事共需 {0} 分钟。";
-    teach_path_use: "Make a course of it", "以此创建课程安排";
     teach_as_student: "What a student sees:", "学生看到的页面：";
     teach_course: "Make a course", "制作课程安排";
     teach_intro: "Choose the lessons, and what your class will see of each. One link holds everything: no account is needed, and nothing is stored on a server.",
@@ -90,6 +84,8 @@ tables! {
     teach_languages: "Languages", "语言";
     teach_both: "English and 中文", "中文和 English";
     teach_lessons: "Lessons, in the order in which you tick them", "选择课程（按勾选的先后排列）";
+    teach_last_story: "A lesson opens with a story, so one stays ticked. Stories earn no marks, and students may skip them.",
+        "每一课都从一个讲解开始，所以至少要保留一个。讲解不计分，学生可以跳过。";
     teach_tasks: "Tasks: {0}", "任务：{0}";
     teach_variants: "Broken variants: {0}", "错误变体：{0}";
     teach_result: "The link for your class", "发给班级的链接";
@@ -100,8 +96,8 @@ tables! {
     // A course
     teach_present: "Present this lecture", "演示这堂课";
     teach_present_lesson: "Lesson to present", "要演示的课";
-    teach_withheld: "Because the solutions are hidden, the course leaves out the stories that give away one of its tasks: {0}. To keep one, tick it under its lesson above.",
-        "因为隐藏了解答，会透露任务解法的讲解已从课程安排中去掉：{0}。如需保留，请在上面对应的课下勾选。";
+    teach_withheld: "Because the solutions are hidden, the course leaves out the stories that give away one of its tasks: {0}. To keep one, tick it under its lesson.",
+        "因为隐藏了解答，会透露任务解法的讲解已从课程安排中去掉：{0}。如需保留，请在对应的课下勾选。";
     teach_story: "Tell a story of your own", "讲你自己的故事";
     teach_story_note: "Collect moments from any lessons, add your own sentences and questions, and present them or share them as one link.",
         "从各课中收集片刻，配上你自己的文字和问题，然后演示，或用一个链接分享。";

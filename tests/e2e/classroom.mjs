@@ -5,11 +5,44 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NO_WORKER } from './browser.mjs';
 
-/** The page for teachers, once it can grade. */
+/**
+ * The course editor, once it can make a package.
+ * @param {import('./browser.mjs').Visits} visits
+ */
 export async function teacher(visits, query = '', options = {}) {
-  const { page } = await visits.visit({ ...NO_WORKER, path: `#/teach?${query}`, ...options });
+  const { page } = await visits.visit({ ...NO_WORKER, path: `#/teach?${query || 'l=&v=1'}`, ...options });
+  await page.locator(query ? '[data-role=package]' : '[data-role=title]').waitFor();
+  return page;
+}
+
+/**
+ * The view Grade, once it can grade.
+ * @param {import('./browser.mjs').Visits} visits
+ */
+export async function grader(visits, query = '', options = {}) {
+  const { page } = await visits.visit({ ...NO_WORKER, path: `#/teach/grade?${query}`, ...options });
   await page.locator('[data-role=grading]').waitFor();
   return page;
+}
+
+/**
+ * @param {import('playwright-core').Page} page
+ * @param {'courses' | 'quizzes' | 'grade'} view
+ */
+export async function toView(page, view) {
+  await page.evaluate((view) => (location.hash = `#/teach/${view}`), view);
+  await page.locator(`.teach__nav [aria-current][href$=${view}]`).waitFor();
+}
+
+/**
+ * Presses an item in the menu of a row of My courses.
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ * @param {string} item
+ */
+export async function fromRowMenu(page, name, item) {
+  await page.getByLabel(`More for “${name}”`).click();
+  await page.getByRole('button', { name: item, exact: true }).click();
 }
 
 /** Presses a button; gives the bytes that the browser saves. */

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { Visits, launch } from './browser.mjs';
-import { saved, teacher, written } from './classroom.mjs';
+import { grader, saved, written } from './classroom.mjs';
 import { serve } from './server.mjs';
 
 const HAND_INS = 15_000;
@@ -23,7 +23,7 @@ const file = await written('class.csv', lines.join('\n'));
 
 const site = await serve(process.env.NETSPLIT_DIST ?? inTree('dist'));
 const browser = await launch();
-const page = await teacher(new Visits(browser, site.address));
+const page = await grader(new Visits(browser, site.address));
 await page.evaluate(() => {
   globalThis.longest = 0;
   const note = (tasks) => (globalThis.longest = Math.max(globalThis.longest, ...tasks.getEntries().map((task) => task.duration)));

@@ -210,8 +210,6 @@ export default {
     const instructions = 'By Friday,\n<b>in Moodle</b> & nowhere else.';
     await page.getByLabel('Instructions for your students').fill(instructions);
     assert.match(await role(page, 'workload').innerText(), /^Tasks set: 1\. Allow about 15 minutes/);
-    await role(page, 'grading').waitFor();
-    assert.equal(await role(page, 'first-seed').isVisible(), false, 'the course has no program');
     await page.getByRole('link', { name: 'Open the course' }).click();
     await page.getByLabel('Your student ID').fill('s1');
     await role(page, 'name').fill('Ada');
@@ -233,8 +231,11 @@ export default {
     await page.getByRole('link', { name: 'The course' }).click();
     await page.getByRole('link', { name: 'Go to handing in' }).waitFor();
     await page.getByRole('link', { name: 'Teach', exact: true }).click();
+    await page.getByRole('link', { name: 'Grade', exact: true }).click();
     await page.getByRole('button', { name: 'Use the course that you opened last' }).click();
     await page.getByText('Its tasks: 1.').waitFor();
+    await role(page, 'grading').waitFor();
+    assert.equal(await role(page, 'first-seed').isVisible(), false, 'the course has no program');
   },
 
   async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {

@@ -103,17 +103,40 @@ export default {
     assert.equal(await entry('My work').count(), 0);
   },
 
-    async 'Grade homework brings the place for the files into view, even before that has loaded'(visits) {
-    let release;
-    const held = new Promise((done) => (release = done));
-    const watched = (page) => page.context().route(/\/class-\w+\.wasm$/, (route) => held.then(() => route.continue()));
-    const visit = await visits.visit({ ...HOME, path: '#/teach', watched });
+  async "each view for teachers has its main button in sight, and the editor keeps the course's link there"(visits) {
+    const visit = await visits.visit({ ...HOME, path: '#/teach/grade' });
+    const { page } = visit;
+    for (const name of ['Lecture', 'Quizzes and exams', 'Grade', 'My courses']) {
+      await page.locator('.teach__nav').getByRole('link', { name }).click();
+      await page.locator('h1:focus', { hasText: name }).waitFor();
+      assert.ok(await visit.inView('.teach .btn--primary'), name);
+    }
+    await page.getByRole('link', { name: 'New course' }).click();
+    await page.locator('[data-choice=raft]').check();
+    for (const screen of [LAPTOP, PHONE]) {
+      await page.setViewportSize(screen);
+      for (const field of ['title', 'hide']) {
+        await page.locator(`[data-role=${field}]`).click();
+        for (const part of ['.teach__link .btn--primary', '[data-role=workload]']) assert.ok(await visit.inView(part), `${part} at ${field}`);
+      }
+    }
+  },
 
-    await visit.page.locator('[data-role=ways]').getByRole('button', { name: 'Grade homework' }).click();
-    await visit.page.locator('[data-role=earlier]:focus').waitFor();
-    release();
-
-    for (const part of ['label:has([data-role=earlier]) span', '[data-role=grading] textarea']) assert.ok(await visit.inView(part), part);
+  async 'no tile of the home page stands alone beside a gap'(visits) {
+    const { page } = await visits.visit({ ...HOME, calm: true });
+    await page.locator('.map [data-lesson=paxos]').waitFor();
+    for (const width of [1366, 1024, 768, 390]) {
+      await page.setViewportSize({ width, height: 768 });
+      for (const path of await page.locator('[data-role=path]').all()) {
+        await path.dispatchEvent('click');
+        const alone = await page.locator('.home .tile, .map__failure, .home__pages li').evaluateAll((tiles) => {
+          const boxes = tiles.map((tile) => tile.getBoundingClientRect());
+          const isAlone = (box) => box.width > 0 && box.width < innerWidth * 0.8 && boxes.filter(({ y }) => Math.abs(y - box.y) < 2).length === 1;
+          return tiles.filter((_, index) => isAlone(boxes[index])).map((tile) => tile.textContent);
+        });
+        assert.deepEqual(alone, [], `at ${width}`);
+      }
+    }
   },
 
   async 'work that is begun is in the bar, and open on its page'(visits) {
@@ -167,14 +190,16 @@ export default {
     }
   },
 
-  async 'a path on the page for teachers fills the editor, and Back undoes that'(visits) {
-    const { page } = await visits.visit({ ...HOME, path: '#/teach?l=raft&v=1' });
+  async 'a path on the page for teachers fills the editor, with the last settings, and Back undoes that'(visits) {
+    const { page } = await visits.visit({ ...HOME, path: '#/teach?hide=1&do=Friday&l=raft&v=1' });
     const title = page.getByLabel('Course title');
     await title.fill('Week 3');
+    await page.getByRole('link', { name: 'My courses' }).click();
+    await page.getByRole('button', { name: 'Start from a path' }).click();
     await page.locator('[data-role=paths] a').last().click();
-    await page.locator('#teach-course:focus').waitFor();
     assert.equal(await title.inputValue(), 'For one afternoon');
-    await page.goBack();
-    await page.waitForFunction(() => document.querySelector('[data-role=title]').value === 'Week 3');
+    assert.match(page.url(), /hide=1&do=Friday&l=retry;/);
+    await page.evaluate(() => history.go(-2));
+    await page.waitForFunction(() => document.querySelector('[data-role=title]')?.value === 'Week 3');
   },
 };

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { findings } from './access.mjs';
 import { LAPTOP } from './browser.mjs';
+import { fromRowMenu, toView } from './classroom.mjs';
 
 const released = (file) => new URL(`../it/released/${file}`, import.meta.url);
 const OF_0_1_6 = JSON.parse(await readFile(released('storage-0.1.6.json'), 'utf8'));
@@ -25,15 +26,15 @@ async function withStored(visits, stored, hash) {
 
 export default {
   async 'every deleted course comes back from the bin, also after a reload'(visits) {
-    const page = await withStored(visits, OF_0_1_6, '#/teach');
-    for (const name of ['Week 9', 'Week 10']) await inRow(page, name, 'Delete').click();
+    const page = await withStored(visits, OF_0_1_6, '#/teach/courses');
+    for (const name of ['Week 9', 'Week 10']) await fromRowMenu(page, name, 'Delete');
     await page.reload();
     await page.getByText('Bin (3)').click();
     assert.deepEqual(await findings(page), []);
     await page.getByLabel('Delete for good: Week 2').click();
     for (const name of ['Week 9', 'Week 10']) await page.getByRole('button', { name: `Bring back “${name}”` }).click();
     await page.locator('[data-role=bin]').waitFor({ state: 'detached' });
-    assert.deepEqual(await names(page), ['Week 9', 'Week 10', 'Week 9: 指向', 'Week 3: 重试', '出租车']);
+    assert.deepEqual(await names(page), ['Week 10', 'Week 9', 'Week 3: 重试', 'Week 9: 指向', '出租车']);
   },
 
   async 'a course stays as it was handed out, however its link was taken'(visits) {
@@ -52,14 +53,24 @@ export default {
       await take();
       await page.getByText(title === 'draft' ? 'as a draft' : 'This version is saved').waitFor();
     }
-    assert.deepEqual(await names(page), Object.keys(ways));
+    await toView(page, 'courses');
+    assert.deepEqual(await names(page), Object.keys(ways).reverse());
+    const dates = () => page.locator('.my-courses__date').allTextContents();
+    assert.deepEqual(await dates(), ['Draft · changed today', ...Array(5).fill('Handed out today')]);
+    await page.evaluate(() => {
+      localStorage.setItem('netsplit.my-courses.0.dates', `0 ${new Date(2020, 0, 12).getTime()}`);
+      navigator.clipboard.writeText = async (text) => void (window.copied = text);
+    });
+    await inRow(page, 'draft', 'Copy the link').click();
+    assert.equal(await page.evaluate(() => window.copied), `${visits.address}#/course?l=locks&title=draft&v=1`);
+    assert.deepEqual(await dates(), [...Array(5).fill('Handed out today'), 'Handed out on 12 January 2020']);
   },
 
   async 'another tab changes neither the lecture nor the story in the editor'(visits) {
-    const page = await withStored(visits, OF_0_1_6, '#/teach');
-    const editor = await secondTab(page, await inRow(page, 'Week 9: 指向', 'Open').getAttribute('href'));
+    const page = await withStored(visits, OF_0_1_6, '#/teach/courses');
+    const editor = await secondTab(page, await inRow(page, 'Week 9: 指向', 'Edit').getAttribute('href'));
     const lecture = await secondTab(page, await editor.getByRole('link', { name: 'Present', exact: true }).getAttribute('href'));
-    await inRow(page, 'Week 3: 重试', 'Open').click();
+    await inRow(page, 'Week 3: 重试', 'Edit').click();
     await page.getByLabel('Title of the story').fill('Other');
     await editor.getByRole('button', { name: /^Other/ }).waitFor();
     for (const tab of [editor, lecture]) await tab.reload();
@@ -73,8 +84,8 @@ export default {
   async 'a saved brief opens as itself, and each tab keeps what it typed'(visits) {
     const page = await withStored(visits, {}, '#/design?write=1');
     const open = async (name) => {
-      await page.evaluate(() => (location.hash = '#/teach'));
-      await inRow(page, name, 'Open').click();
+      await page.evaluate(() => (location.hash = '#/teach/courses'));
+      await inRow(page, name, 'Edit').click();
       assert.equal(await page.inputValue('[name=title]'), name);
     };
     for (const title of ['A', 'B']) {
@@ -93,7 +104,7 @@ export default {
   },
 
   async 'what a full browser refused is saved once there is room'(visits) {
-    const page = await withStored(visits, {}, '#/teach');
+    const page = await withStored(visits, {}, '#/teach/courses');
     await page.evaluate(() => {
       for (let size = 1 << 22, count = 0; size > 0; count += 1) {
         try {
@@ -127,7 +138,7 @@ export default {
       };
     });
     await page.keyboard.type('Week 11');
-    await page.getByRole('group', { name: 'Week 11' }).waitFor();
+    await page.waitForURL(/title=Week%2011/);
     const keys = await page.evaluate(() => window.keysRead);
     assert.deepEqual(['my-courses', 'my-stories'].map((list) => keys.some((key) => key.includes(list))), [true, false]);
   },

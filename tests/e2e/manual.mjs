@@ -3,18 +3,22 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { LAPTOP, PHONE } from './browser.mjs';
-import { teacher } from './classroom.mjs';
+import { teacher, toView } from './classroom.mjs';
 
 /** The links of the page for teachers, of Help and of the workshop. */
 async function links(page) {
   const shown = () => page.$$eval('[data-role=manual]', (all) => all.map((it) => it.href));
+  const ofViews = await shown();
+  await toView(page, 'grade');
+  ofViews.push(...(await shown()));
+  await page.locator('.teach__nav a').first().click();
   await page.getByRole('button', { name: /^(Help|帮助)/ }).click();
   await page.locator('dialog [data-role=manual]').waitFor();
   const first = await shown();
   await page.keyboard.press('Escape');
   await page.evaluate(() => (location.hash = '#/lesson/workshop?task=exactly-once'));
   await page.locator('#tab-brief-functions').click();
-  return new Set([...first, ...(await shown())]);
+  return new Set([...ofViews, ...first, ...(await shown())]);
 }
 
 const follow = (tag, options) => async (visits) => {

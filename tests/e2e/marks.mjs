@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { findings } from './access.mjs';
-import { saved, teacher, written } from './classroom.mjs';
+import { grader, saved, written } from './classroom.mjs';
 import { printed } from './cli.mjs';
 
 const caseOf = (name) => fileURLToPath(new URL(`../it/cli_grade/cases/${name}`, import.meta.url));
@@ -26,7 +26,7 @@ export default {
       [ONE_TASK, ['public/2e/form.csv', 'public/4c/hw.mbox', 'public/7g/a.xls']],
       [ONE_TASK, ['quirks/thunderbird-mixed.mbox', 'quirks/header-like.zip', 'quirks/comment.ods']],
     ]) {
-      const page = await teacher(visits, course);
+      const page = await grader(visits, course);
       for (const file of files.map(caseOf)) {
         await grade(page, file);
         assert.equal(String(await saved(page, 'save-marks')), printed('grade', file, '--course', course, '--marks').stdout, file);
@@ -35,7 +35,7 @@ export default {
   },
 
   async 'a gradebook is filled only when its students and its maximum are clear'(visits) {
-    const page = await teacher(visits, MOODLE);
+    const page = await grader(visits, MOODLE);
     const choose = (name) => page.locator('[data-role=gradebook]').setInputFiles(caseOf(`moodle/${name}`));
     const filled = (download, book, ...more) => printed('grade', caseOf(`moodle/${download}`), '--course', MOODLE, '--into', caseOf(`moodle/${book}`), ...more).stdout;
     await grade(page, caseOf('moodle/group-swap.zip'));
@@ -59,7 +59,7 @@ export default {
   },
 
   async 'decomposed names match, and a gradebook keeps its bytes and its excuses'(visits) {
-    const page = await teacher(visits, ONE_TASK);
+    const page = await grader(visits, ONE_TASK);
     const book = (grade) => Buffer.from(`name,student id,grade\r\n"Zoë Müller",s101,${grade}\r\nBo Sample,s102,EX\r\n`, 'latin1');
     await grade(page, ['quirks/mac-names.zip', 'quirks/count.xlsx'].map(caseOf));
     await page.getByText('count.xlsx: skipped').waitFor();
@@ -73,7 +73,7 @@ export default {
   async 'a run that may be part of the question gets no marks until the teacher has said whose it is'(visits) {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const form = await written('form.csv', `Name,Answer,Vihje\nAda,${other},${one}\nBo,,${one}\nCy,,${one}\n`);
-    const page = await teacher(visits, ONE_TASK);
+    const page = await grader(visits, ONE_TASK);
     await grade(page, form);
     await page.locator('[data-role=doubts]', { hasText: 'may be part of the question' }).waitFor();
     await page.locator('[data-role=shared-runs]').selectOption({ index: 1 });
@@ -84,7 +84,7 @@ export default {
   async 'columns that are not clear are chosen from a list, or settled by a roster'(visits) {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const form = await written('form.csv', `Name,Code,Answer\nSam,a7001,${one}\nSam,a7002,${other}\n`);
-    const page = await teacher(visits, ONE_TASK);
+    const page = await grader(visits, ONE_TASK);
     const names = async () => (await page.locator('[data-role=marks]').waitFor(), page.locator('[data-role=marks] tbody th').allTextContents());
     await grade(page, form);
     await page.locator('[data-role=id-column]').selectOption('Code');

@@ -9,7 +9,7 @@ import { solve } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
 import { AT_START, INSPECTING, PHONE } from './browser.mjs';
 import { tagged } from './tags.mjs';
-const PAGES = ['#/tasks', '#/teach', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
+const PAGES = ['#/tasks', '#/teach', '#/teach?l=retry&v=1', '#/teach/courses', '#/teach/quizzes', '#/teach/grade', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
 const BESIDE = ['#/?lessons', '#/broken/famous', '#/design', '#/broken', '#/teach'];
 const COURSE = 'l=retry;raft:two-terms:vote-not-persisted&title=Week%203&lang=en&v=1';
 
@@ -141,7 +141,7 @@ export default {
     const rows = submissions.map(({ name, task, solved, why }) => [name, task, solved, why]);
     assert.ok(rows.some(([name, task, solved]) => name === 'Lovelace, Ada' && task === 'raft/two-terms' && solved), rows.join('\n'));
 
-    const teach = await visits.visit({ path: '#/teach' });
+    const teach = await visits.visit({ path: '#/teach/grade' });
     await shown(teach.page, 'teach');
     const grading = teach.page.locator('[data-role=grading]');
     await grading.locator('input[type=file]').first().setInputFiles(['ada.json', 'class.csv'].map((file) => join(folder, file)));
@@ -270,7 +270,7 @@ export default {
   },
 
   async 'a teacher makes a course, and a class takes it'(visits) {
-    const teach = await visits.visit({ path: '#/teach' });
+    const teach = await visits.visit({ path: '#/teach?l=&v=1' });
     await shown(teach.page, 'teach');
     await teach.page.locator('[data-choice=retry]').check();
     await teach.page.locator('[data-choice=raft]').check();
@@ -453,7 +453,7 @@ export default {
   },
 
   async 'a course can be made with the keyboard alone'(visits) {
-    const { page } = await visits.visit({ path: '#/teach' });
+    const { page } = await visits.visit({ path: '#/teach?l=&v=1' });
     await shown(page, 'teach');
     await page.locator('[data-choice=raft]').focus();
     await page.keyboard.press('Space');

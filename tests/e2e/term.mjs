@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { strToU8, zipSync } from 'fflate';
 import { findings } from './access.mjs';
 import { AT_START, NO_WORKER } from './browser.mjs';
-import { saved, solve, teacher, written } from './classroom.mjs';
+import { fromRowMenu, grader, saved, solve, teacher, toView, written } from './classroom.mjs';
 import { printed } from './cli.mjs';
 
 const WORKSHEET = [
@@ -47,22 +47,27 @@ export default {
     await page.locator('[data-role=title]').fill('Two');
     await page.locator('[data-choice=tracing]').check();
     assert.equal(await page.getByRole('checkbox', { name: '(warm-up)' }).first().isChecked(), false);
-    assert.deepEqual(await names(), ['One', 'Two']);
-    await press('Two', 'Rename');
+    await toView(page, 'courses');
+    assert.deepEqual(await names(), ['Two', 'One']);
+    await fromRowMenu(page, 'Two', 'Rename');
     await page.getByLabel('New name').fill('<i>2');
     await page.keyboard.press('Enter');
-    await page.waitForFunction(() => document.querySelector('[data-role=title]').value !== 'Two');
+    await page.locator('[data-role=row-menu] > :focus').waitFor();
+    await press('<i>2', 'Edit');
     assert.equal(await page.locator('[data-role=title]').inputValue(), '<i>2');
-    await press('One', 'Make a copy');
-    await press('One', 'Delete');
-    assert.deepEqual(await names(), ['<i>2', 'One (copy)']);
+    await page.goBack();
+    await fromRowMenu(page, 'One', 'Make a copy');
+    await fromRowMenu(page, 'One', 'Delete');
+    assert.deepEqual(await names(), ['One (copy)', '<i>2']);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.evaluate(() => (location.hash = '#/design?write=1'));
     await page.locator('[name=title]').fill('Shop');
     await page.locator('[data-role=set]').click();
-    await press('One', 'Open');
+    await page.getByRole('link', { name: 'My courses' }).click();
+    await page.getByRole('heading', { name: 'Briefs' }).waitFor();
+    assert.deepEqual(await names(), ['One (copy)', '<i>2', 'One', 'Shop']);
+    await press('One', 'Edit');
     await page.getByRole('checkbox', { name: 'Brief: Shop · 15 min' }).waitFor();
-    assert.deepEqual(await names(), ['One', '<i>2', 'One (copy)', 'Shop']);
   },
 
   async 'one student solves, one copies and one hands in nothing: the marks are in the worksheet'(visits) {
@@ -105,12 +110,17 @@ export default {
     const expected = WORKSHEET.replace('#', '5.00').replace('#', '0.00');
     assert.equal(printed('grade', download, '--course', course, '--into', worksheet).stdout, expected);
 
-    const page = await teacher(visits);
+    const { page } = await visits.visit({ ...NO_WORKER, path: '#/teach/courses' });
+    await toView(office, 'courses');
     await page.locator('[data-role=restore]').setInputFiles(await written('courses.json', await saved(office, 'save-courses')));
+    await page.getByText('Added: 1').waitFor();
+    await toView(page, 'grade');
     await page.locator('[data-role=files]').setInputFiles(download);
     await page.locator('[data-role=no-course]').waitFor();
     await page.getByLabel('The course to grade').selectOption({ index: 1 });
     await page.locator('[data-role=no-course]').waitFor({ state: 'detached' });
+    // The hand-ins and their course outlast a look at another view.
+    for (const view of ['courses', 'grade']) await toView(page, view);
     await page.locator('[data-role=gradebook]').setInputFiles(worksheet);
     await page.getByText('Handed in nothing: Cy Sample').waitFor();
     assert.equal(String(await saved(page, 'save-gradebook')), expected);
@@ -127,7 +137,7 @@ export default {
 
   async 'late work adds to the marks, and work for another week names its course'(visits) {
     const [one, two] = ['l=raft:two-terms&title=Week%201&v=1', 'l=raft:no-leader&title=Week%202&v=1'];
-    const page = await teacher(visits, two);
+    const page = await grader(visits, two);
     await page.evaluate((one) => localStorage.setItem('netsplit.my-courses.0', one), one);
     const names = () => page.locator('[data-role=marks] tbody th').allTextContents();
     const choose = async (name, count) => {
@@ -161,6 +171,7 @@ export default {
       'Ada_7001_assignsubmission_file/node.py': await program('tests/solutions/exactly-once/reference'),
       'Bo_7002_assignsubmission_file/node.py': await program('starters/exactly-once'),
     }));
+    await page.getByRole('link', { name: 'Grade', exact: true }).click();
     await page.locator('[data-role=first-seed]').fill('100');
     await page.locator('[data-role=runs]').fill('20');
     await page.locator('[data-role=files]').setInputFiles(download);
@@ -173,9 +184,10 @@ export default {
     // axe takes a field that is half scrolled under the bar for a small one.
     await page.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await findings(page), []);
+    await page.goBack();
     await page.getByRole('link', { name: 'Open the course' }).click();
     // The page for teachers has links of the same name.
-    await page.locator('[data-role=grading]').waitFor({ state: 'detached' });
+    await page.locator('.teach').waitFor({ state: 'detached' });
     const door = await page.getByRole('link', { name: 'Exactly once' }).getAttribute('href');
     assert.equal(door, '#/lesson/workshop?task=exactly-once&course=py=exactly-once&l=&v=1');
   },

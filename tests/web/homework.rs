@@ -1,6 +1,6 @@
 //! What the browser keeps of the homework, and its page, mounted in a browser.
 
-use crate::common::beside::{begin, hash, href, link, page, wait_ms};
+use crate::common::beside::{begin, hash, href, link, page, teach_at, wait_ms};
 use crate::common::forms::type_into;
 use crate::common::{EN, Mounted, click, document, fresh, keep, press};
 use js_sys::{Function, Reflect, global};
@@ -434,12 +434,11 @@ async fn a_name_is_typed_and_is_no_shortcut() {
 #[wasm_bindgen_test]
 async fn what_is_pasted_is_graded_in_the_words_of_the_command_line() {
     begin();
-    hash("#/teach");
-    let teach = page(Page::Teach, "").await;
+    let teach = teach_at("#/teach/grade").await;
     let field = teach.one("[data-role=grading] textarea");
     let grade = async |text: &str, count: usize| {
         field.unchecked_ref::<HtmlTextAreaElement>().set_value(text);
-        click(&teach.named(LabStrings::EN.grade_start)).await;
+        click(&teach.one("[data-role=grading] .btn--primary")).await;
         while !teach.all("[aria-busy=true]").is_empty() {
             wait_ms(5).await;
         }

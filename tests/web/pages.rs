@@ -1,6 +1,6 @@
 //! The pages beside the lessons, mounted in a browser: courses, guides, broken on purpose.
 
-use crate::common::beside::{begin, hash, href, link, page, props, wait_ms};
+use crate::common::beside::{begin, hash, href, link, page, props, teach_at, wait_ms};
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::{fire, type_into};
 use crate::common::selects::choose;
@@ -45,8 +45,7 @@ fn query(teach: &Mounted<PageLoader>) -> String {
 #[wasm_bindgen_test]
 async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     begin();
-    hash("#/teach");
-    let teach = page(Page::Teach, "").await;
+    let teach = teach_at("#/teach?l=&v=1").await;
     assert!(teach.all("[data-role=course-link]").is_empty());
     assert!(teach.text(RESULT).contains(LabStrings::EN.teach_none));
     tick(&teach, "[data-choice=retry]", true).await;
@@ -95,8 +94,7 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
 #[wasm_bindgen_test]
 async fn each_lesson_offers_its_guide() {
     begin();
-    hash("#/teach");
-    let teach = page(Page::Teach, "").await;
+    let teach = teach_at("#/teach?l=&v=1").await;
     for entry in lessons::all() {
         let id = entry.about.id;
         let guide = teach.one(&format!("[data-lesson={id}] a"));
@@ -110,8 +108,7 @@ async fn each_lesson_offers_its_guide() {
 #[wasm_bindgen_test]
 async fn how_long_a_title_may_be_is_said_before_it_is_cut() {
     begin();
-    hash("#/teach");
-    let teach = page(Page::Teach, "").await;
+    let teach = teach_at("#/teach?l=&v=1").await;
     let said = |left: usize| fill(LabStrings::EN.teach_title_left, &["80", &left.to_string()]);
     assert_eq!(teach.text("#help-title"), said(80));
     type_into(&teach.one("[data-role=title]"), "第 3 周").await;
@@ -449,8 +446,7 @@ async fn a_course_can_be_changed_by_its_teacher() {
         lang: Some(Lang::Zh),
         lessons: vec![Chosen::all("voting"), Chosen::all("gone")],
     };
-    hash(&format!("#/teach?{}", course.query()));
-    let teach = page(Page::Teach, "").await;
+    let teach = teach_at(&format!("#/teach?{}", course.query())).await;
     // What this version lacks is in no link that it makes.
     tick(&teach, "[data-choice=paxos]", true).await;
     fire(&teach.one("[data-lesson=paxos] [data-role=tasks] [data-role=all]"), "click").await;

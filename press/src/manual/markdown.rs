@@ -1,5 +1,6 @@
 //! Turns one Markdown file of the manual into HTML.
 
+use html_escape::encode_text;
 use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TagEnd, html};
 
 pub struct Heading {
@@ -39,6 +40,14 @@ pub fn headings(markdown: &str) -> Vec<Heading> {
     all
 }
 
+fn inline_code(code: &str) -> String {
+    let word = |word: &str| {
+        let text = encode_text(word);
+        if word.starts_with("--") { format!(r#"<span class="flag">{text}</span>"#) } else { text.into_owned() }
+    };
+    format!("<code>{}</code>", Vec::from_iter(code.split(' ').map(word)).join(" "))
+}
+
 /// Renders a file that lies `depth` folders below `docs/`. A translation also gets the ids of its `english` original, so
 /// that the site can link to a section without knowing the language.
 pub fn render(markdown: &str, depth: usize, english: Option<&str>) -> Result<Document, String> {
@@ -67,6 +76,19 @@ pub fn render(markdown: &str, depth: usize, english: Option<&str>) -> Result<Doc
                 let dest_url = dest_url.replacen(".md", ".html", 1).into();
                 out.push(Event::Start(Tag::Link { link_type, dest_url, title, id }));
             }
+            // A phone shrinks a picture, so each is a link to its full size.
+            Event::Start(Tag::Image { link_type, ref dest_url, .. }) => {
+                out.push(Event::Start(Tag::Link {
+                    link_type,
+                    dest_url: dest_url.clone(),
+                    title: "".into(),
+                    id: "".into(),
+                }));
+                out.push(event);
+            }
+            Event::End(TagEnd::Image) => out.extend([event, Event::End(TagEnd::Link)]),
+            // Browsers would break a line after a flag's dashes.
+            Event::Code(code) => out.push(Event::Html(inline_code(&code).into())),
             // A wide table scrolls, by keyboard too. Alignment would need inline styles, which the site's policy forbids.
             Event::Start(Tag::Table(columns)) => {
                 out.push(Event::Html(r#"<div class="table" tabindex="0">"#.into()));

@@ -70,7 +70,12 @@ fn page(name: &str, Document { headings, html }: &Document) -> String {
     let item = |Heading { level, id, text }: &Heading| {
         format!(r##"<li class="level-{level}"><a href="#{id}">{}</a></li>"##, encode_text(text))
     };
-    let contents: String = headings.iter().filter(|heading| heading.level <= 3).map(item).collect();
+    let items: String = headings.iter().filter(|heading| heading.level <= 3).map(item).collect();
+    let contents = if headings.len() > 1 {
+        format!(r#"<nav class="contents" aria-label="{contents_label}"><ul>{items}</ul></nav>"#)
+    } else {
+        String::new()
+    };
     format!(
         r#"<!doctype html>
 <html lang="{lang}">
@@ -85,7 +90,7 @@ fn page(name: &str, Document { headings, html }: &Document) -> String {
 </head>
 <body>
 <header>{bar}</header>
-<nav class="contents" aria-label="{contents_label}"><ul>{contents}</ul></nav>
+{contents}
 <main>
 {html}</main>
 </body>
@@ -99,7 +104,7 @@ fn top_bar(name: &str, up: &str) -> String {
     let is_chinese = name.starts_with(CHINESE);
     let own = name.trim_start_matches(CHINESE);
     let (folder, label) = if is_chinese { (CHINESE, "使用手册") } else { ("", "Manual") };
-    let mut links = format!(r#"<a class="home" href="{up}../">Netsplit</a>"#);
+    let mut links = format!(r#"<a class="home" href="{up}../"><img src="{up}../favicon.svg" alt="">Netsplit</a>"#);
     for (guide, labels) in GUIDES {
         let current = if guide == own { r#" aria-current="page""# } else { "" };
         links += &format!(r#"<a href="{up}{folder}{guide}.html"{current}>{}</a>"#, labels[usize::from(is_chinese)]);

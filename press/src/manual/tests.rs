@@ -79,3 +79,12 @@ fn a_translation_has_the_english_ids_too_and_must_match_its_headings() {
     assert!(render("# 题", 1, english).is_err());
     assert!(render("No title", 0, None).is_err());
 }
+
+#[test]
+fn a_picture_is_a_link_a_flag_stays_whole_and_a_title_alone_makes_no_contents() {
+    let html = |markdown| page("a", &render(markdown, 0, None).unwrap());
+    let short = html("# T\n![b](c.png) `--max <n>`");
+    assert!(short.contains(r#"<a href="c.png"><img src="c.png" alt="b" /></a>"#), "{short}");
+    assert!(short.contains(r#"<code><span class="flag">--max</span> &lt;n&gt;</code>"#), "{short}");
+    assert_eq!([short, html("# T\n## U")].map(|page| page.contains("On this page")), [false, true]);
+}

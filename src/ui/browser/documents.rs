@@ -29,6 +29,10 @@ impl Storage for LocalStorage {
         let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
         keys.filter_map(|key| key.strip_prefix(&prefix).map(str::to_owned)).collect()
     }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
 }
 
 thread_local! {

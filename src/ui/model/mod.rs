@@ -62,6 +62,8 @@ pub mod stories;
 pub(crate) mod story_progress;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod task_text;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod teach;
 #[cfg(all(test, not(feature = "split")))]
 mod tests;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -1,6 +1,6 @@
 //! Short selections of lessons, each for one kind of reader.
 
-use super::route::Page;
+use super::teach::View;
 use crate::homework::course::{Chosen, Course};
 use crate::i18n::{Lang, Text};
 use crate::lessons::stories;
@@ -39,11 +39,11 @@ impl Path {
 
     /// The address at which a teacher edits its course.
     pub fn course_hash(&self, lang: Lang) -> String {
-        format!("#/{}?{}", Page::Teach.name(), self.course(lang).query())
+        View::Editor.address(&self.course(lang).query())
     }
 
     /// A course of its lessons, with all their tasks, for a teacher to edit.
-    fn course(&self, lang: Lang) -> Course {
+    pub fn course(&self, lang: Lang) -> Course {
         Course {
             title: self.title.get(lang).to_owned(),
             lang: None,

@@ -23,7 +23,7 @@ pub enum Route {
 pub enum Page {
     /// The reader's solved tasks: `#/tasks`.
     Tasks,
-    /// A teacher makes a course: `#/teach`.
+    /// The page for teachers (`#/teach`), one of its views (`#/teach/grade`), or a course in its editor (`#/teach?...`).
     Teach,
     /// A course: `#/course?...`; see [`crate::homework::course`].
     Course,
@@ -62,7 +62,7 @@ impl Page {
         let page = Self::ALL.into_iter().find(|page| page.name() == name)?;
         let detail = match page {
             Self::Guide | Self::Broken => rest,
-            Self::Compare if !rest.is_empty() => rest,
+            Self::Compare | Self::Teach if !rest.is_empty() => rest,
             _ if rest.is_empty() => query,
             _ => return None,
         };

@@ -58,7 +58,7 @@ pub static PAGES: Pages = Pages { style: DEFERRED_STYLE, page: page_beside, chec
 fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
     let content = match page {
         Page::Tasks => html! { <homework::Tasks {lang} query={detail.to_owned()} /> },
-        Page::Teach => html! { <course::editor::Teach {lang} /> },
+        Page::Teach => html! { <course::teach::Teach {lang} /> },
         Page::Course => html! { <course::CoursePage {lang} query={detail.to_owned()} /> },
         Page::Guide if detail.is_empty() => guides::guides(lang),
         Page::Guide => match chunks::entry(detail.strip_suffix(guides::worksheet::END).unwrap_or(detail)) {

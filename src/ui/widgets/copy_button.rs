@@ -22,6 +22,9 @@ pub struct Props {
     /// True while there is nothing to copy.
     #[prop_or_default]
     pub disabled: bool,
+    /// Whether it is its page's main button.
+    #[prop_or_default]
+    pub is_primary: bool,
     /// The reader's language.
     pub lang: Lang,
 }
@@ -72,8 +75,8 @@ pub fn CopyButton(props: &Props) -> Html {
     let name = props.about.as_ref().map(|about| format!("{}: {about}", props.label));
     html! {
         <>
-            <button type="button" class="btn" aria-label={name} disabled={props.disabled}
-                onclick={on_click}>
+            <button type="button" class={if props.is_primary { "btn btn--primary" } else { "btn" }}
+                aria-label={name} disabled={props.disabled} onclick={on_click}>
                 { icon(Sign::Copy) }<span>{ &props.label }</span>
             </button>
             <span role="status">{ said }</span>

@@ -48,6 +48,13 @@ pub async fn page(page: Page, detail: &'static str) -> Mounted<PageLoader> {
     Mounted::<PageLoader>::with(props(page, detail, Lang::En)).await
 }
 
+/// The page for teachers at an address. It is mounted after the `hashchange`, which would mount its view anew.
+pub async fn teach_at(address: &str) -> Mounted<PageLoader> {
+    hash(address);
+    wait_ms(20).await;
+    page(Page::Teach, "").await
+}
+
 /// A run of a lesson as the value of `run=`.
 pub fn link(lesson: &str) -> String {
     let entry = lessons::find(lesson).expect("the lesson is there");

@@ -57,7 +57,6 @@ impl Documents {
     }
 
     fn save_entries(&self, id: &Id, entries: &[String]) -> bool {
-        self.bin_revision.update(|count| count.wrapping_add(1));
         if entries.is_empty() {
             self.storage.remove(&id.bin_key());
             return true;
@@ -76,6 +75,7 @@ impl Documents {
         entries.retain(|entry| *entry != id.bin_entry(&binned.text));
         // Browsers accept a shorter value even when they are full.
         self.save_entries(&id, &entries);
+        self.remove_unused_dates(&id);
     }
 
     /// Puts a text back into its list: in its old slot, unless that has another text by now. `None` if the list is full.
@@ -87,17 +87,16 @@ impl Documents {
         if !is_back && self.is_full(list) {
             return None;
         }
+        let dates = self.dates(&list.id(slot));
         self.erase(binned);
         match present {
             Some(_) if !is_back => return self.add(list, text),
             Some(_) => {}
-            None => self.write(&list.id(slot), None, text),
+            None => {
+                self.write(&list.id(slot), None, text);
+                self.set_dates(&list.id(slot), dates);
+            }
         }
         Some(slot)
-    }
-
-    /// It grows whenever this page changes the bin: see [`Self::revision`].
-    pub fn bin_revision(&self) -> u32 {
-        self.bin_revision.get()
     }
 }

@@ -10,6 +10,7 @@ use std::rc::Rc;
 pub struct Browser {
     values: Rc<RefCell<BTreeMap<String, String>>>,
     quota_bytes: Rc<Cell<Option<usize>>>,
+    pub now_ms: Rc<Cell<u64>>,
 }
 
 impl Browser {
@@ -60,5 +61,9 @@ impl Storage for Browser {
 
     fn keys(&self) -> Vec<String> {
         self.values.borrow().keys().cloned().collect()
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.now_ms.get()
     }
 }

@@ -7,6 +7,7 @@
 //!   counts as *unsaved*, and its page must say so.
 
 pub mod bin;
+pub mod dates;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub mod fake;
 mod id;
@@ -23,6 +24,8 @@ pub trait Storage {
     fn set(&self, key: &str, text: &str) -> bool;
     fn remove(&self, key: &str);
     fn keys(&self) -> Vec<String>;
+    /// The browser's clock, in milliseconds since 1970.
+    fn now_ms(&self) -> u64;
 }
 
 struct Write {
@@ -50,7 +53,6 @@ pub struct Documents {
     /// The keys and values of the [hints](Self::hint) that it has refused.
     unsaved_hints: RefCell<Vec<(String, String)>>,
     revisions: [Cell<u32>; List::COUNT],
-    bin_revision: Cell<u32>,
     has_migrated: Cell<bool>,
 }
 
@@ -61,7 +63,6 @@ impl Documents {
             unsaved: RefCell::default(),
             unsaved_hints: RefCell::default(),
             revisions: Default::default(),
-            bin_revision: Cell::default(),
             has_migrated: Cell::default(),
         }
     }
@@ -149,6 +150,7 @@ impl Documents {
     /// Removes a document whose text another one has too.
     pub fn remove_duplicate(&self, id: &Id) {
         self.take(id);
+        self.remove_unused_dates(id);
     }
 
     /// Removes a document, and returns its text and its old key.
@@ -188,12 +190,10 @@ impl Documents {
             return false;
         }
         match (self.saved(id).filter(|saved| Some(&**saved) != base && saved != text), id) {
-            (None, _) => self.storage.set(&id.key(), text),
+            (None, _) => self.set_dated(id, text),
             // Another tab has given this slot to a new document of its own.
-            (Some(_), Id::Listed(list, _)) if base.is_none() => {
-                self.storage.set(&list.id(self.next_slot(*list)).key(), text)
-            }
-            (Some(displaced), _) => self.save_in_bin(id, &displaced) && self.storage.set(&id.key(), text),
+            (Some(_), Id::Listed(list, _)) if base.is_none() => self.set_dated(&list.id(self.next_slot(*list)), text),
+            (Some(displaced), _) => self.save_in_bin(id, &displaced) && self.set_dated(id, text),
         }
     }
 

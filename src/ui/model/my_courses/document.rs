@@ -38,6 +38,15 @@ impl Kind {
         }
     }
 
+    pub fn plural(self, lang: Lang) -> &'static str {
+        let strings = CourseStrings::of(lang);
+        match self {
+            Self::Course => strings.courses,
+            Self::Story => strings.stories,
+            Self::Brief => strings.briefs,
+        }
+    }
+
     pub fn title_chars_max(self) -> usize {
         match self {
             Self::Course => course::TITLE_CHARS_MAX,

@@ -11,6 +11,8 @@ use serde::{Deserialize, Serialize};
 pub const FILE_BYTES_MAX: usize = 16 << 20;
 const FORMAT: &str = "netsplit-courses";
 const VERSION: u32 = 1;
+/// The key of the time at which the file was last saved.
+const BACKUP_MS: &str = "my-courses.backup";
 
 /// The lists are optional, so that a later version is recognised as that even if it has other fields.
 #[derive(Serialize, Deserialize)]
@@ -60,6 +62,18 @@ impl MyCourses<'_> {
             briefs: texts(Kind::Brief, false),
         };
         serde_json::to_string_pretty(&file).expect("lists of strings are valid JSON") + "\n"
+    }
+
+    pub fn mark_backed_up(self) {
+        self.documents.set_hint(BACKUP_MS, &self.documents.now_ms().to_string());
+    }
+
+    /// How many documents were added or changed since the file was last saved. `None` if that time is unknown, or if the browser
+    /// has refused a change, which then has no date.
+    pub fn changed_since_backup(self) -> Option<usize> {
+        let backup_ms: u64 = self.documents.hint(BACKUP_MS).filter(|_| !self.has_unsaved())?.parse().ok()?;
+        let items = Kind::ALL.into_iter().flat_map(|kind| self.each(kind));
+        Some(items.filter(|item| self.dates(item).changed_ms > Some(backup_ms)).count())
     }
 
     /// Adds each document that the browser lacks. A damaged one does not keep the others out.

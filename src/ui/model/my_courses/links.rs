@@ -59,12 +59,22 @@ impl<'a> SavedLinks<'a> {
         self.finalize_draft(query).or_else(|| self.documents.add(self.list, query))
     }
 
+    /// The same for a link that others may get now. An entry that was final before keeps its date.
+    pub fn hand_out(&self, query: &str) {
+        if self.finalize_draft(query).is_none()
+            && let Some(slot) = self.documents.add(self.list, query)
+        {
+            self.documents.mark_handed_out(&self.list.id(slot));
+        }
+    }
+
     /// The slot of the final entry with this query. If there is only a draft with it, that becomes final.
     pub fn finalize_draft(&self, query: &str) -> Option<Slot> {
         self.documents.find(self.list, query).or_else(|| {
             let draft = stored(query, true);
             let slot = self.documents.find(self.list, &draft)?;
             self.documents.write(&self.list.id(slot), Some(&draft), query);
+            self.documents.mark_handed_out(&self.list.id(slot));
             Some(slot)
         })
     }

@@ -7,13 +7,15 @@ pub mod links;
 mod tests;
 
 use super::documents::bin::Binned;
+use super::documents::dates::Dates;
 use super::documents::{Documents, Id, List, Slot};
 use super::my_story::Story;
 use super::my_story::library::{self, Library};
+use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::strings::{CourseStrings, StoryStrings};
-use document::{Document, Kind};
-use links::{SavedLink, stored};
+use document::{Document, Kind, read_course};
+use links::{SavedLink, SavedLinks, stored};
 
 /// A stored document. It stays text, so that one of a later release can still be listed, saved and deleted.
 #[derive(Clone, PartialEq, Debug)]
@@ -74,6 +76,19 @@ pub fn full(lang: Lang) -> String {
     fill(CourseStrings::of(lang).full, &[&List::Courses.capacity().to_string()])
 }
 
+/// An empty course with the newest one's instructions, language and settings against copying. If that has own seeds, this
+/// one makes its own from `key`, so that a run for one week does not count for the next.
+pub fn next_course(documents: &Documents, key: String) -> Syllabus {
+    let mut next = Syllabus::default();
+    if let Some(last) = SavedLinks::courses(documents).all().filter_map(|link| read_course(&link.query).ok()).last() {
+        next.instructions = last.instructions;
+        next.course.lang = last.course.lang;
+        next.key = last.key.and(Some(key));
+        next.hides_solutions = last.hides_solutions;
+    }
+    next
+}
+
 /// Its errors are sentences in `lang`.
 #[derive(Copy, Clone)]
 pub struct MyCourses<'a> {
@@ -95,6 +110,10 @@ impl<'a> MyCourses<'a> {
     /// A story in which nothing is written is left out.
     pub fn items(self, kind: Kind) -> Vec<Item> {
         self.each(kind).collect()
+    }
+
+    pub fn dates(self, item: &Item) -> Dates {
+        self.documents.dates(&item.id())
     }
 
     pub fn is_empty(self) -> bool {

@@ -81,6 +81,57 @@ fn each_kind_is_copied_renamed_deleted_and_brought_back() {
 }
 
 #[test]
+fn a_course_keeps_the_date_on_which_it_was_first_handed_out() {
+    let browser = Browser::default();
+    let page = browser.open();
+    let (mine, courses) = (MyCourses::new(&page, EN), SavedLinks::courses(&page));
+    let course = || all(mine).remove(0);
+    let check = |now_ms, act: &dyn Fn(), changed_ms, handed_out_ms| {
+        browser.now_ms.set(now_ms);
+        act();
+        assert_eq!(mine.dates(&course()), Dates { changed_ms: Some(changed_ms), handed_out_ms }, "at {now_ms}");
+    };
+    let query = "l=raft&v=1";
+    check(1, &|| courses.save_edit("", query), 1, None);
+    check(2, &|| courses.hand_out(query), 2, Some(2));
+    check(3, &|| courses.hand_out(query), 2, Some(2));
+    check(4, &|| _ = mine.rename(&course(), "A"), 4, Some(2));
+    check(5, &|| mine.bring_back(&mine.delete(&course()).unwrap()).unwrap(), 4, Some(2));
+    // A link that is pasted for grading takes the same slot. When that was handed out is unknown.
+    page.erase(&mine.delete(&course()).unwrap());
+    check(6, &|| _ = courses.save_final(query), 6, None);
+}
+
+#[test]
+fn changes_of_each_kind_are_counted_from_the_last_backup() {
+    let browser = Browser::default();
+    let page = browser.open();
+    let mine = restored(&page);
+    assert_eq!(mine.changed_since_backup(), None);
+    mine.mark_backed_up();
+    browser.now_ms.set(1);
+    for (count, item) in all(mine).iter().enumerate() {
+        mine.rename(item, "A").unwrap();
+        assert_eq!(mine.changed_since_backup(), Some(count + 1), "{}", item.kind.plural(EN));
+    }
+    mine.mark_backed_up();
+    assert_eq!(mine.changed_since_backup(), Some(0));
+}
+
+#[test]
+fn a_new_course_has_the_settings_of_the_last_but_other_seeds() {
+    let page = Browser::default().open();
+    for (last, next) in [
+        ("l=raft&v=2", "l=&v=1"),
+        ("own=old&hide=1&py=raft&do=Friday&l=raft&title=A&lang=en&v=1", "own=new&hide=1&do=Friday&l=&lang=en&v=1"),
+        ("do=Monday&l=raft&v=1", "do=Monday&l=&v=1"),
+    ] {
+        SavedLinks::courses(&page).hand_out(last);
+        assert_eq!(next_course(&page, "new".to_owned()).query(), next);
+    }
+}
+
+#[test]
 fn a_damaged_file_names_its_fault() {
     for (file, fault, count) in [
         (FILE[..80].to_owned(), "breaks off in line 5", 0),

@@ -11,7 +11,6 @@ use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
 use crate::ui::browser::focus::focus_on;
 use crate::ui::lab::thread::{OF_CLASS, Thread, Word};
-use crate::ui::site::manual::manual_link;
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
@@ -144,10 +143,10 @@ impl Component for Grading {
             })
         });
         html! {
-            <section class="beside__result" aria-labelledby="grade-title" data-role="grading"
+            <section aria-labelledby="grade-title" data-role="grading"
                 ondragover={|event: DragEvent| event.prevent_default()} ondrop={dropped}>
-                <h2 id="grade-title">{ lab.grade_title }</h2>
-                <p>{ lab.grade_intro }{ " " }{ manual_link("grading.html#grade-the-hand-ins", lab.manual_grading, *lang) }</p>
+                <h2 id="grade-title">{ lab.grade_hand_ins }</h2>
+                <p>{ lab.grade_intro }</p>
                 <textarea ref={&self.pasted} rows="3" aria-label={lab.grade_lines} spellcheck="false"
                     placeholder="name,task,link" />
                 <div hidden={!ctx.props().syllabus.is_empty() && ctx.props().syllabus.assignments.is_empty()}>{ self.seeds_choice(*lang) }</div>

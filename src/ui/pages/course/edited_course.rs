@@ -1,7 +1,7 @@
 //! The course in the editor. It is kept in the page's address, and under *My courses*.
 
 use super::fields::is_too_long;
-use super::overview::show_editor;
+use super::teach::asked_query;
 use crate::homework::course::Trouble;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
@@ -12,10 +12,9 @@ use crate::ui::browser::documents::documents;
 use crate::ui::browser::{chunks, site_url};
 use crate::ui::model::documents::List;
 use crate::ui::model::my_courses::document::read_course;
-use crate::ui::model::my_courses::full;
 use crate::ui::model::my_courses::links::SavedLinks;
-use crate::ui::model::route::{Page, Route};
-use gloo_events::EventListener;
+use crate::ui::model::my_courses::{full, next_course};
+use crate::ui::model::teach::{View, names_course};
 use yew::prelude::*;
 
 #[derive(Clone, Default)]
@@ -28,18 +27,11 @@ pub struct EditedCourse {
 }
 
 impl EditedCourse {
-    fn read(query: &str) -> Self {
+    pub fn read(query: &str) -> Self {
         match read_course(query) {
             Ok(mut syllabus) => Self { left_out: remove_unknown(&mut syllabus), syllabus, trouble: None },
-            Err(_) if query.split('&').all(|pair| pair.is_empty() || pair.starts_with("lang=")) => Self::default(),
+            Err(_) if !names_course(query) => Self::default(),
             Err(trouble) => Self { trouble: Some(trouble), ..Self::default() },
-        }
-    }
-
-    fn of_address() -> Self {
-        match Route::parse(&site_url::asked()) {
-            Route::Page(Page::Teach, query) => Self::read(&query),
-            _ => Self::default(),
         }
     }
 
@@ -94,8 +86,13 @@ fn remove_unknown(syllabus: &mut Syllabus) -> Vec<String> {
         .collect()
 }
 
-fn keep_in_address(query: &str) {
-    site_url::replace(format!("#/{}?{query}", Page::Teach.name()).trim_end_matches('?'));
+/// It need not be secret, only unlike that of other courses.
+pub fn new_key() -> String {
+    format!("{:012x}", (js_sys::Math::random() * 2e14) as u64)
+}
+
+pub fn new_course() -> Syllabus {
+    next_course(documents(), new_key())
 }
 
 /// The edited course, and what changes it.
@@ -103,47 +100,25 @@ pub struct Editing {
     pub course: UseStateHandle<EditedCourse>,
     /// Takes the course after an edit, and saves it as a draft.
     pub edit: Callback<Syllabus>,
-    /// Takes the query of another course, or nothing for a new one.
-    pub open: Callback<String>,
     /// Saves the course as final, since students may get its link.
     pub hand_out: Callback<()>,
 }
 
-/// An address with a course, such as a path's, opens at the editor.
 #[hook]
 pub fn use_editing() -> Editing {
-    let course = use_state(EditedCourse::of_address);
-    let set = course.setter();
-    use_effect_with((), move |()| {
-        let arrive = move || {
-            let course = EditedCourse::of_address();
-            if !course.syllabus.is_empty() || !course.left_out.is_empty() || course.trouble.is_some() {
-                show_editor();
-            }
-            set.set(course);
-        };
-        arrive();
-        let window = web_sys::window().expect("a page has a window");
-        let listener = EventListener::new(&window, "hashchange", move |_| arrive());
-        move || drop(listener)
-    });
+    let course = use_state(|| EditedCourse::read(&asked_query()));
     let before = course.clone();
     let edit = Callback::from(move |syllabus: Syllabus| {
         if !is_too_long(&syllabus) {
-            keep_in_address(&syllabus.query());
+            site_url::replace(&View::Editor.address(&syllabus.query()));
             SavedLinks::courses(documents()).save_edit(&before.syllabus.query(), &syllabus.query());
         }
         before.set(EditedCourse { syllabus, left_out: before.left_out.clone(), trouble: None });
     });
-    let set = course.setter();
-    let open = Callback::from(move |query: String| {
-        keep_in_address(&query);
-        set.set(EditedCourse::read(&query));
-    });
     let (query, render) = (course.syllabus.query(), use_force_update());
     let hand_out = Callback::from(move |()| {
-        SavedLinks::courses(documents()).save_final(&query);
+        SavedLinks::courses(documents()).hand_out(&query);
         render.force_update();
     });
-    Editing { course, edit, open, hand_out }
+    Editing { course, edit, hand_out }
 }

@@ -1,38 +1,76 @@
-//! The choice of the course to grade: one of *My courses*, or a pasted link. The marks depend on it.
+//! The view *Grade*, with its choice of the course: one of *My courses*, or a pasted link. The marks depend on it.
 
-use super::edited_course::Editing;
-use super::my_courses::details;
+use super::edited_course::EditedCourse;
+use super::my_courses::summary::{details, status};
+use super::teach::{self, asked_query, head};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
-use crate::strings::{CourseStrings, LabStrings};
-use crate::ui::browser::chunks;
+use crate::strings::{CourseStrings, LabStrings, StoryStrings};
+use crate::ui::browser::chunks::{self, use_chunks};
 use crate::ui::browser::documents::documents;
+use crate::ui::browser::site_url;
+use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::model::my_courses::document::Kind;
 use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::my_courses::{Item, MyCourses, distinct_names};
+use crate::ui::model::teach::{View, names_course};
+use crate::ui::pages::class::CLASS_SLOT;
 use crate::ui::pages::homework::storage;
+use crate::ui::site::manual::manual_link;
+use std::cell::RefCell;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
+
+thread_local! {
+    /// The query of the course that was graded last. The hand-ins outlast a look at another view, so their course must too.
+    static LAST_GRADED: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+#[component]
+pub fn Grade(props: &teach::Props) -> Html {
+    let (lang, lab) = (props.lang, LabStrings::of(props.lang));
+    use_other_tabs();
+    let query = use_state(|| Some(asked_query()).filter(|it| names_course(it)).unwrap_or_else(|| LAST_GRADED.take()));
+    use_effect_with((*query).clone(), |query| {
+        site_url::replace(&View::Grade.address(query));
+        LAST_GRADED.set(query.clone());
+    });
+    let course = EditedCourse::read(&query);
+    let open = Callback::from(move |chosen| query.set(chosen));
+    let coming = use_chunks(&[chunks::CLASS_CHUNK]);
+    html! {
+        <>
+            { head(lab.grade_title, manual_link("grading.html#grade-the-hand-ins", lab.manual_grading, lang)) }
+            <div class="beside__result">
+                { chooser(&course, &open, lang) }
+                { coming.or_else(|| Some((CLASS_SLOT.get()?.grading)(&course.syllabus, &open, lang))) }
+            </div>
+        </>
+    }
+}
 
 #[derive(PartialEq, Properties)]
 struct Props {
     courses: Vec<Item>,
-    /// The query of the course in the editor.
-    edited: String,
+    /// The query of the chosen course.
+    chosen: String,
     open: Callback<String>,
     lang: Lang,
 }
 
 #[component]
-fn SavedCourseSelect(Props { courses, edited, open, lang }: &Props) -> Html {
+fn SavedCourseSelect(Props { courses, chosen, open, lang }: &Props) -> Html {
     let strings = CourseStrings::of(*lang);
     let select = use_node_ref();
-    let index = courses.iter().position(|course| course.text == *edited).map_or(0, |index| index + 1);
+    let index = courses.iter().position(|course| course.text == *chosen).map_or(0, |index| index + 1);
     // Once the user has chosen, the browser ignores the attribute `selected`.
     let element = select.clone();
     use_effect(move || element.cast::<HtmlSelectElement>().map_or((), |it| it.set_selected_index(index as i32)));
     let onchange = open.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
-    let option = |(course, name): (&Item, String)| html! { <option value={course.text.clone()}>{ name }{ " · " }{ details(course, *lang) }</option> };
+    let option = |(course, name): (&Item, String)| {
+        let status = status(course, MyCourses::new(documents(), *lang).dates(course), *lang);
+        html! { <option value={course.text.clone()}>{ [name, status, details(course, *lang)].join(" · ") }</option> }
+    };
     html! {
         <label class="field">
             <span>{ strings.to_grade }</span>
@@ -44,7 +82,7 @@ fn SavedCourseSelect(Props { courses, edited, open, lang }: &Props) -> Html {
     }
 }
 
-pub fn chooser(Editing { course, open, .. }: &Editing, lang: Lang) -> Html {
+fn chooser(course: &EditedCourse, open: &Callback<String>, lang: Lang) -> Html {
     let lab = LabStrings::of(lang);
     let syllabus = &course.syllabus;
     let courses = MyCourses::new(documents(), lang).items(Kind::Course);
@@ -64,6 +102,7 @@ pub fn chooser(Editing { course, open, .. }: &Editing, lang: Lang) -> Html {
         }
     };
     let count = syllabus.rules(chunks::entry, &[]).tasks.len();
+    let title = Some(&*syllabus.course.title).filter(|it| !it.is_empty()).unwrap_or(StoryStrings::of(lang).untitled);
     let help = match syllabus.is_empty() {
         true => say!(
             lang,
@@ -72,17 +111,19 @@ pub fn chooser(Editing { course, open, .. }: &Editing, lang: Lang) -> Html {
         ),
         false => say!(
             lang,
-            "The marks are for the course above. Its tasks: {count}.",
-            "成绩按上面的课程安排计算，共 {count} 个任务。"
+            "The marks are for the course “{title}”. Its tasks: {count}.",
+            "成绩按课程安排“{title}”计算，共 {count} 个任务。"
         ),
     };
     html! {
-        <div class="field">
-            if !courses.is_empty() { <SavedCourseSelect {courses} edited={syllabus.query()} {open} {lang} /> }
-            <label class="field">
-                <span>{ lang.pick("To grade a course that you made earlier, paste its link", "要批改以前制作的课程安排，请粘贴它的链接") }</span>
-                <input autocomplete="off" spellcheck="false" oninput={pasted} aria-describedby="help-earlier" data-role="earlier" />
-            </label>
+        <div class="beside__list">
+            <div class="teach__graded">
+                if !courses.is_empty() { <SavedCourseSelect {courses} chosen={syllabus.query()} {open} {lang} /> }
+                <label class="field">
+                    <span>{ lang.pick("To grade a course that you made earlier, paste its link", "要批改以前制作的课程安排，请粘贴它的链接") }</span>
+                    <input autocomplete="off" spellcheck="false" oninput={pasted} aria-describedby="help-earlier" data-role="earlier" />
+                </label>
+            </div>
             <p id="help-earlier" class="field__help" role="status">{ help }</p>
             { course.warning(lang) }
             if let Some(onclick) = take_last { <button type="button" class="btn" {onclick}>{ lab.teach_last_course }</button> }

@@ -59,7 +59,7 @@ impl Choosing<'_> {
                         <input type="checkbox" checked={place.is_some()} onchange={toggle} data-choice={id} />
                         <strong>{ place.map(|place| format!("{}. ", place + 1)) }{ title }</strong>
                     </label>
-                    <a class="btn btn--quiet" href={format!("#/{}/{id}", Page::Guide.name())}
+                    <a class="btn btn--link" href={format!("#/{}/{id}", Page::Guide.name())}
                         aria-label={format!("{}: {title}", lab.guide)}>{ lab.guide }</a>
                 </div>
                 if place.is_some() {
@@ -92,7 +92,7 @@ impl Choosing<'_> {
         };
         let button = |words: &'static str, role: &'static str, names: Vec<&'static str>| {
             let press = self.changing(move |syllabus| take(syllabus, entry, kind, &names));
-            html! { <button type="button" class="btn btn--quiet" onclick={press} data-role={role}>{ words }</button> }
+            html! { <button type="button" class="btn" onclick={press} data-role={role}>{ words }</button> }
         };
         let boxes = all.iter().enumerate().map(|(place, name)| self.choice(kind, place, name, &taken));
         html! {
@@ -105,6 +105,7 @@ impl Choosing<'_> {
                     </div>
                 }
                 <div class="beside__columns">{ for boxes }</div>
+                if kind == Kind::Stories && taken.len() == 1 { <p class="field__help">{ LabStrings::of(lang).teach_last_story }</p> }
             </fieldset>
         }
     }

@@ -1,15 +1,19 @@
 //! A course: the lessons that a teacher chose, limited to the parts chosen from each.
 
 mod brief_editor;
+mod course_link;
 mod edited_course;
-pub(super) mod editor;
+mod editor;
 mod fields;
 mod graded_course;
+mod lecture;
+mod lesson_choice;
 mod lesson_editor;
 mod my_courses;
-mod overview;
 mod own_stories;
+mod quizzes;
 mod student_id;
+pub(super) mod teach;
 mod workload;
 
 use super::homework::assignments;
@@ -90,7 +94,7 @@ pub fn CoursePage(props: &Props) -> Html {
 fn to_last() {
     let query = storage::course();
     if let Some(window) = web_sys::window().filter(|_| !query.is_empty()) {
-        let address = format!("#/{}?{query}", Page::Course.name());
+        let address = course_link::course_hash(&query);
         // Refused only while the page is being left anyway.
         let _ = window.location().replace(&address);
     }

@@ -151,8 +151,8 @@ fn one_stage(stage: Stage, progress: &StoryProgress, lang: Lang) -> Html {
             <div><h3>{ name }</h3>{ " " }<p class="quiet">{ note }</p></div>
             <Deferred><ul>
                 { for there.map(|about| lesson_tile(about, progress, lang)) }
-                // This stage's last row has room for it.
-                if stage == Stage::Recover { <li class="map__aside">{ failure(lang) }</li> }
+                // This stage's row has room for it.
+                if stage == Stage::Locate { <li class="map__aside">{ failure(lang) }</li> }
             </ul></Deferred>
         </div>
     }
