@@ -144,7 +144,9 @@ export default {
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
     assert.deepEqual(await stories(page), ['Lost', '丢失', 'Réponse égarée']);
     await page.getByRole('link', { name: 'Put it in a course' }).click();
+    await page.getByRole('link', { name: 'Grade', exact: true }).click();
     await page.getByText('Its tasks: 0.').waitFor();
+    await page.goBack();
     await page.getByRole('link', { name: 'Open the course' }).click();
     await page.getByRole('link', { name: 'Réponse égarée' }).click();
     await page.getByRole('button', { name: 'Continue' }).click();
