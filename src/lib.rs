@@ -20,6 +20,7 @@ pub mod histories;
 pub mod lessons;
 pub mod protocols;
 mod questions;
+mod quizzes;
 #[doc(hidden)]
 pub mod strings;
 pub mod ui;

@@ -25,13 +25,19 @@ pub struct Question {
 
 const IS_TESTED: &str = "the lesson's tests replay every stored moment";
 
+/// Replays a moment, and finds its right options.
+pub fn mark(practice: &Practice, moment: Moment, lang: Lang) -> (Marked, Answer) {
+    let kind = &practice.kinds[moment.kind];
+    let marked = practice.replay(moment.link).and_then(|run| run.mark(moment.kind, moment.variation, lang));
+    let marked = marked.expect(IS_TESTED);
+    let known = kind.cases[moment.case].answer.filter(|_| kind.form == Form::Know);
+    let answer = known.map_or_else(|| marked.answer.clone(), Answer::one);
+    (marked, answer)
+}
+
 impl Question {
     pub fn new(practice: &'static Practice, moment: Moment, lang: Lang) -> Self {
-        let kind = &practice.kinds[moment.kind];
-        let marked = practice.replay(moment.link).and_then(|run| run.mark(moment.kind, moment.variation, lang));
-        let marked = marked.expect(IS_TESTED);
-        let known = kind.cases[moment.case].answer.filter(|_| kind.form == Form::Know);
-        let answer = known.map_or_else(|| marked.answer.clone(), Answer::one);
+        let (marked, answer) = mark(practice, moment, lang);
         Self {
             prompt: marked.given.ask(lang).shuffled(moment.number),
             explanation: marked.given.explanation(&answer, lang),

@@ -11,9 +11,11 @@ use crate::homework::code::{self, Code};
 use crate::homework::gradebook::Scale;
 use crate::homework::intake::{ARCHIVE_BYTES_MAX, Columns, FILE_BYTES_MAX, Intake, Pile, TaskName, is_systems_own};
 use crate::homework::marks::{Copied, Finding, Marks};
+use crate::homework::quiz::AnswerSheet;
 use crate::homework::{COLUMNS, csv};
 use crate::i18n::Lang;
 use crate::lessons;
+use crate::quizzes;
 use crate::sim::ENGINE_VERSION;
 use rayon::prelude::*;
 use serde_json::json;
@@ -120,8 +122,13 @@ fn replay(pile: &Pile, programs: &mut Programs<'_>) -> (Vec<Checked>, bool) {
     let checker = Checker::new(lessons::find, &lessons::stored_links(), lang());
     let bar = progress(say!("submissions", "提交"), pile.hand_ins.len() as u64);
     let (mut checked, mut done) = (Vec::with_capacity(pile.hand_ins.len()), 0);
+    let check = |one| {
+        let Some(sheet) = AnswerSheet::handed_in(one) else { return checker.check(one) };
+        let score = lessons::practice::find(&sheet.quiz.lesson).and_then(|practice| quizzes::score(practice, &sheet));
+        vec![sheet.checked(one, score, lang())]
+    };
     // Runs are replayed side by side. A program takes all cores by itself.
-    let replayed = |one| Code::of(one, lang()).map_or_else(|| Ok(checker.check(one)), Err);
+    let replayed = |one| Code::of(one, lang()).map_or_else(|| Ok(check(one)), Err);
     'blocks: for block in pile.hand_ins.chunks(BLOCK) {
         if interrupt::is_asked() {
             break;

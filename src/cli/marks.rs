@@ -34,7 +34,7 @@ pub(super) fn syllabus(args: &GradeArgs) -> Result<Syllabus, Failure> {
     if let Some(why) = syllabus.briefs.iter().find_map(|brief| Level::of_task(&brief.task).err()) {
         return Err(Failure::Input(say!("in the course's link, {}", "课程安排的链接有误：{}", why.get(lang()))));
     }
-    match syllabus.lacking(lessons::find, lessons::story_names).join(", ") {
+    match crate::quizzes::lacking(&syllabus, lessons::find).join(", ") {
         lacking if lacking.is_empty() => Ok(syllabus),
         lacking => Err(Failure::Input(say!(
             "the course has {lacking}, which this version lacks; grade with the version that made it",

@@ -2,11 +2,47 @@
 
 use practice::Practice;
 
+const fn count<const KINDS: usize>(practice: &Practice) -> [(&'static str, u32); KINDS] {
+    let mut sizes = [("", 0); KINDS];
+    let mut kind = 0;
+    while kind < KINDS {
+        let id = practice.kinds[kind].id;
+        sizes[kind] = (id, lines_with_first_word(practice.pools.as_bytes(), id.as_bytes()));
+        kind += 1;
+    }
+    sizes
+}
+
+const fn lines_with_first_word(mut text: &[u8], word: &[u8]) -> u32 {
+    let mut count = 0;
+    // What is left of the word, for as long as the line matches it.
+    let mut awaited = Some(word);
+    while let [byte, rest @ ..] = text {
+        if let (b' ', Some([])) = (*byte, awaited) {
+            count += 1;
+        }
+        awaited = match awaited {
+            _ if *byte == b'\n' => Some(word),
+            Some([next, left @ ..]) if *next == *byte => Some(left),
+            _ => None,
+        };
+        text = rest;
+    }
+    count
+}
+
 /// Lists the name of each chunk, and its lesson's crate.
 macro_rules! practice {
     ($($chunk:ident: $lesson:ident;)*) => {
         /// The ids of those lessons.
         pub static IDS: &[&str] = &[$($lesson::ABOUT.id,)*];
+
+        /// The id of each of a lesson's kinds, and how many questions it has. They are counted at compile time, so that a
+        /// course needs no chunk of questions.
+        pub fn pool_sizes(lesson: &str) -> &'static [(&'static str, u32)] {
+            static SIZES: &[&[(&str, u32)]] = &[$(&count::<{ $lesson::PRACTICE.kinds.len() }>(&$lesson::PRACTICE),)*];
+            IDS.iter().position(|id| *id == lesson).map_or(&[], |index| SIZES[index])
+        }
 
         /// A lesson's practice.
         #[cfg(not(target_arch = "wasm32"))]

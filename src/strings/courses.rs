@@ -37,6 +37,8 @@ super::tables! {
     no_lesson: "No lesson yet", "还没有选课";
     one_story: "1 story", "1 个故事";
     story_count: "{0} stories", "{0} 个故事";
+    one_quiz: "{0} quiz", "{0} 个测验";
+    quiz_count: "{0} quizzes", "{0} 个测验";
     one_task: "1 task", "1 个任务";
     tasks: "{0} tasks", "{0} 个任务";
     one_moment: "1 moment", "1 个片刻";

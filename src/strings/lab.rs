@@ -84,8 +84,8 @@ tables! {
     teach_languages: "Languages", "语言";
     teach_both: "English and 中文", "中文和 English";
     teach_lessons: "Lessons, in the order in which you tick them", "选择课程（按勾选的先后排列）";
-    teach_last_story: "A lesson opens with a story, so one stays ticked. Stories earn no marks, and students may skip them.",
-        "每一课都从一个讲解开始，所以至少要保留一个。讲解不计分，学生可以跳过。";
+    teach_last_story: "One story stays ticked, unless the lesson has a quiz. Stories earn no marks, and students may skip them.",
+        "没有布置测验的课至少要保留一个讲解。讲解不计分，学生可以跳过。";
     teach_tasks: "Tasks: {0}", "任务：{0}";
     teach_variants: "Broken variants: {0}", "错误变体：{0}";
     teach_result: "The link for your class", "发给班级的链接";
@@ -108,8 +108,8 @@ tables! {
     course_stories: "Stories by your teacher", "老师的故事";
     teach_instructions: "Instructions for your students (optional)", "给学生的要求（可选）";
     teach_instructions_help: "Say where to hand in, and by when. Students read this on the course's page and wherever they hand in.", "说明交到哪里、何时截止。学生会在课程页面和每个提交作业的地方看到。";
-    teach_workload: "Tasks set: {0}. Allow about {1} minutes for them, besides stories and programs. That is a rough estimate, from the length of their solutions.",
-        "已布置 {0} 个任务，约需 {1} 分钟，不含讲解和编程作业。这只是按解答长度作出的粗略估计。";
+    teach_workload: "Tasks set: {0}. Allow about {1} minutes for them, besides stories and programs. That is a rough estimate.",
+        "已布置 {0} 个任务，约需 {1} 分钟，不含讲解和编程作业。这只是粗略估计。";
     teach_variants_note: "Broken variants that students may try. They are not homework.", "学生可以试用的错误变体，它们不是作业。";
     teach_no_server: "You need no server if your learning platform takes SCORM packages: download the package below, and upload it there.",
         "如果你的学习平台支持 SCORM 课件包，就不需要服务器：下载下方的课件包，上传到平台即可。";

@@ -18,6 +18,7 @@ mod page;
 mod play;
 mod practice;
 mod progress;
+mod quiz;
 mod reading;
 mod storage;
 mod story;
@@ -36,6 +37,7 @@ pub use page::Strings;
 pub use play::PlayStrings;
 pub use practice::PracticeStrings;
 pub use progress::ProgressStrings;
+pub use quiz::QuizStrings;
 pub use reading::ReadingStrings;
 pub use storage::StorageStrings;
 pub use story::StoryStrings;
@@ -92,6 +94,7 @@ mod tests {
             .chain(super::courses::TABLE)
             .chain(super::tray::TABLE)
             .chain(super::practice::TABLE)
+            .chain(super::quiz::TABLE)
             .chain(super::story::TABLE);
         let all = all.chain(history::TABLE).chain(storage::TABLE).chain(super::play::TABLE).chain(actions::TABLE);
         for (name, en, zh) in

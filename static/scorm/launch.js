@@ -43,6 +43,7 @@ const PAUSE_MS_MAX = 60_000;
 const PROBE_MS_MAX = 10_000;
 /** The least height at which a lesson shows its card beside the stage. */
 const HEIGHT_MIN = 360;
+const ATTEMPT = /^netsplit\.attempt\./;
 const SOLVED = /^netsplit\.solved\.([\w-]+)/;
 
 /**
@@ -155,13 +156,14 @@ async function deliver() {
 const storage = {
   getItem(/** @type {string} */ key) {
     const lesson = SOLVED.exec(key)?.[1];
-    if (!lesson) return kept.get(key) ?? null;
+    if (!lesson) return kept.get(key) ?? (ATTEMPT.test(key) ? ledger.attempt(key) : null);
     const own = [...ledger.solved].filter(([task]) => task.startsWith(`${lesson}/`));
     return own.map(([task, run]) => `${task.slice(lesson.length + 1)}=${run}`).join(' ');
   },
   setItem(/** @type {string} */ key, /** @type {string} */ value) {
     const lesson = SOLVED.exec(key)?.[1];
-    if (!lesson) kept.set(key, value);
+    if (ATTEMPT.test(key) && ledger.keepAttempt(key, value)) kept.delete(key);
+    else if (!lesson) kept.set(key, value);
     const tasks = lesson ? value.split(' ').map((task) => task.split('=')) : [];
     if (tasks.filter(([id, run = '']) => ledger.solve(`${lesson}/${id}`, run)).length > 0) deliver();
     if (key === 'netsplit.lang' && lms.set('cmi.student_preference.language', value)) lms.commit();

@@ -146,6 +146,21 @@ export class Ledger {
     return added.length > 0;
   }
 
+  /** The student's latest attempt at a quiz. Only the browser keeps that. */
+  attempt(/** @type {string} */ name) {
+    return this.#stored(name);
+  }
+
+  /**
+   * Says whether the browser has kept it.
+   * @param {string} name
+   * @param {string} link
+   */
+  keepAttempt(name, link) {
+    this.#note(name, link);
+    return this.#stored(name) === link;
+  }
+
   /** Begins the visit. It sets no score, because a 0 would stand in the gradebook. Says whether the LMS accepted it. */
   open() {
     // If the status stays "not attempted", Moodle makes it "completed" at the end.

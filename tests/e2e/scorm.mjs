@@ -8,6 +8,7 @@ import { netsplit } from './cli.mjs';
 import { Lesson } from './lesson.mjs';
 import { follow } from './playground.mjs';
 import { player, responsesIn, runsIn } from './moodle.mjs';
+import { answerer } from './quiz.mjs';
 
 const COURSE = 'own=0a1b&l=retry:recognised;locks:herd;raft:two-terms,no-leader&title=Week%20%3C3%3E&v=1';
 const FOLDER = 'lms/content/7/';
@@ -110,6 +111,23 @@ export default {
     await frame.locator('[name=checks][value=shallow]').click();
     await page.frameLocator('iframe').getByText('Tasks solved: 1 of 2').waitFor();
     await page.waitForFunction(() => window.API.cmi.core.score.raw === '50');
+  },
+
+  async 'a quiz in a package goes on at the next launch, earns its score, and is graded from the report'(visits) {
+    const course = 'own=0a1b&quiz=raft:vote.45&l=raft:two-terms&v=2';
+    const page = await teacher(visits, course);
+    await lms(visits, page, unzipSync(await saved(page, 'package')));
+    const answer = answerer('raft');
+    for (const [first, last] of [[1, 1], [2, 10]]) {
+      const frame = await launched(visits, page, 's1');
+      await frame.click('[data-role=take-quiz]');
+      for (let place = first; place <= last; place++) await answer(frame, place, place > 1);
+    }
+    await page.waitForFunction(() => window.API.cmi.core.score.raw === '50');
+    const cells = Object.values((await recorded(page)).interactions).flatMap((one) => [one.id, `"${one.student_response}"`]);
+    const heads = cells.map((_, nth) => `${nth % 2 ? 'Response' : 'Question'} ${nth >> 1}`);
+    const report = await written('report.csv', `Full name,Username,${heads}\nOne,s1,${cells}\nTwo,s2,${cells}\n`);
+    assert.deepEqual(netsplit('grade', report, '--course', course, '--marks').json.students.map((it) => it.total), [1, 0]);
   },
 
   async 'a package reports the score, resumes, keeps two students of one browser apart, and is graded'(visits) {

@@ -73,11 +73,12 @@ const UPWARD: [(&str, &str); 2] = [
 ];
 
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.
-const IN_HOMEWORK: [&str; 16] = [
+const IN_HOMEWORK: [&str; 17] = [
     "syntax",
     "progress",
     "query",
     "briefs",
+    "quiz",
     "seat",
     "scorm",
     "file",

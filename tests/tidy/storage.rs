@@ -4,7 +4,7 @@ use super::Breach;
 use super::source::Source;
 
 /// The files that write to the browser's storage by themselves, each with what it keeps. None of that is a user's text.
-const WRITERS: [(&str, &str); 16] = [
+const WRITERS: [(&str, &str); 17] = [
     ("browser/documents.rs", "the store itself"),
     ("browser/enrolment.rs", "the student's ID"),
     ("browser/resume.rs", "a tab's run, for a reload"),
@@ -20,6 +20,7 @@ const WRITERS: [(&str, &str); 16] = [
     ("site/hand_in.rs", "the student's name"),
     ("site/practice_progress.rs", "the best score, and a tab's round"),
     ("site/progress.rs", "solved tasks"),
+    ("site/quiz_progress.rs", "the latest attempt at a quiz"),
     ("site/story_progress.rs", "stories that were read"),
 ];
 

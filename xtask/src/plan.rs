@@ -330,6 +330,17 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     }
 
     #[test]
+    fn pages_that_grade_quizzes_have_what_they_share_with_the_questions() {
+        for (page, has_variables) in [(CLASS, false), (CLASS, true), (PAGES, false), (PAGES, true)] {
+            let users = [page, PRACTICE, "raft_practice"];
+            let homes = homes(&users, has_variables);
+            for user in users {
+                assert!(homes.split(' ').any(|home| home == user || wanted(user).contains(&home)), "{user}: {homes}");
+            }
+        }
+    }
+
+    #[test]
     fn a_lesson_gets_only_the_pieces_that_it_needs() {
         let check = |names: &[&str], expect: &str| assert_eq!(homes(names, false), expect);
         check(&["raft_lab"], "raft_lab");

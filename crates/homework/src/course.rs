@@ -13,9 +13,9 @@ use engine::i18n::Lang;
 const CHARS_MAX: usize = 8_000;
 /// The longest title, in characters.
 pub const TITLE_CHARS_MAX: usize = 80;
-const VERSION: &str = "1";
+pub(crate) const VERSION: &str = "1";
 /// Denotes an empty list.
-const NONE: &str = "-";
+pub(crate) const NONE: &str = "-";
 
 /// A course.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -158,12 +158,17 @@ impl Part {
 impl Course {
     /// The course of a query.
     pub fn read(query: &str) -> Result<Self, Trouble> {
+        Self::read_as(query, VERSION)
+    }
+
+    /// The course of a query that must have this version.
+    pub(crate) fn read_as(query: &str, version: &str) -> Result<Self, Trouble> {
         if query.len() > CHARS_MAX {
             return Err(Trouble::Damaged);
         }
         match value(query, "v").map(unstuck) {
-            Some(VERSION) => {}
-            Some(other) if other.parse::<u32>().is_ok() => return Err(Trouble::Newer),
+            Some(own) if own == version => {}
+            Some(other) if other != VERSION && other.parse::<u32>().is_ok() => return Err(Trouble::Newer),
             _ => return Err(Trouble::Damaged),
         }
         Self::read_parts(query).ok_or(Trouble::Damaged)
@@ -187,6 +192,10 @@ impl Course {
 
     /// The query string for this course: the inverse of [`Course::read`].
     pub fn query(&self) -> String {
+        self.query_as(VERSION)
+    }
+
+    pub(crate) fn query_as(&self, version: &str) -> String {
         let lessons: Vec<String> = self.lessons.iter().map(Chosen::write).collect();
         let mut query = format!("l={}", lessons.join(";"));
         if !self.title.is_empty() {
@@ -195,7 +204,7 @@ impl Course {
         if let Some(lang) = self.lang {
             query += &format!("&lang={}", lang.tag());
         }
-        query + "&v=" + VERSION
+        query + "&v=" + version
     }
 }
 

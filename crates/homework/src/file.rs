@@ -1,6 +1,7 @@
 //! Homework as a file that a reader can move from one browser to another.
 
 use crate::progress::Solved;
+use crate::quiz::AnswerSheet;
 use crate::syntax::{carries_code, is_name};
 use kit::session::{LinkError, lesson_of};
 use serde::{Deserialize, Serialize};
@@ -135,7 +136,8 @@ fn is_run_of(link: &str, lesson: &str) -> bool {
         && match lesson_of(link) {
             Ok(of) => of == lesson,
             Err(LinkError::OtherVersion(_)) => true,
-            Err(_) => lesson == workshop::ID && carries_code(link),
+            Err(_) if lesson == workshop::ID => carries_code(link),
+            Err(_) => AnswerSheet::of_link(link).is_some_and(|sheet| sheet.quiz.lesson == lesson),
         }
 }
 

@@ -28,6 +28,8 @@ pub mod intake;
 pub mod marks;
 mod progress;
 pub mod query;
+#[doc(hidden)]
+pub mod quiz;
 mod replay;
 pub mod scorm;
 pub mod seat;

@@ -3,13 +3,15 @@
 //! `s=locks:leases,redlock;retry:lost` lists the stories of those lessons of which the course has only some.
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
 //! assignments to program, `b=` the briefs, `my=` the teacher's own stories, and `do=` the instructions.
+//! `quiz=` lists the quizzes. A lesson with a quiz may have no story, which is written `s=raft:-`.
 //! In a long address, `words=` has the instructions and each brief's title and story instead, compressed.
 //! They all stand before the course's own query, whose version comes last.
 
 use crate::briefs::{self, SetBrief, Wording};
-use crate::course::{Chosen, Course, Trouble};
+use crate::course::{Chosen, Course, NONE, Trouble, VERSION};
 use crate::marks::Rules;
 use crate::query::{decoded, encoded, pack, plain_or_packed, unpack, value};
+use crate::quiz::{self, Quiz};
 use crate::replay::check::Checked;
 use crate::syntax::is_name;
 use kit::entry::Entry;
@@ -18,6 +20,11 @@ use workshop::{ID, LISTED};
 
 /// The longest instructions, in characters.
 pub const INSTRUCTIONS_CHARS_MAX: usize = 500;
+
+/// Releases before 0.1.7 would ignore a quiz and give wrong totals, so a course with one has a version that they refuse.
+const fn version(has_quiz: bool) -> &'static str {
+    if has_quiz { "2" } else { VERSION }
+}
 
 /// Gives a lesson by its name.
 type Find = fn(&str) -> Option<&'static Entry>;
@@ -44,6 +51,9 @@ pub struct Syllabus {
     pub own_stories: Vec<String>,
     /// What the teacher tells students about handing in, as plain text.
     pub instructions: String,
+    /// At most one for each lesson. They count only while it has their lesson.
+    #[doc(hidden)]
+    pub quizzes: Vec<Quiz>,
 }
 
 impl Syllabus {
@@ -53,12 +63,13 @@ impl Syllabus {
             None => Some(Vec::new()),
             Some(list) => read_assignments(list),
         };
+        let version = version(value(query, "quiz").is_some());
         let course = match value(query, "l") {
             // A course by itself cannot be without lessons, so one stands in while the rest is read.
             None if value(query, "py").is_some() => {
                 Course { lessons: Vec::new(), ..Course::read(&format!("l={ID}&{query}"))? }
             }
-            _ => Course::read(query)?,
+            _ => Course::read_as(query, version)?,
         };
         let stories = match value(query, "s") {
             None => Vec::new(),
@@ -72,7 +83,8 @@ impl Syllabus {
         let briefs = read_briefs(query).ok_or(Trouble::Damaged)?;
         let own_stories = value(query, "my").map_or(Some(Vec::new()), read_packed).ok_or(Trouble::Damaged)?;
         let instructions = Self::instructions_of(query).ok_or(Trouble::Damaged)?;
-        Ok(Self {
+        let syllabus = Self {
+            quizzes: quiz::read_all(query).ok_or(Trouble::Damaged)?,
             instructions,
             course,
             briefs,
@@ -81,7 +93,40 @@ impl Syllabus {
             key,
             hides_solutions,
             assignments: assignments.ok_or(Trouble::Damaged)?,
-        })
+        };
+        let is_sound = syllabus.quizzes.iter().all(|quiz| syllabus.has_lesson(&quiz.lesson))
+            && syllabus.stories.iter().all(|(lesson, names)| syllabus.allows_stories(lesson, names));
+        is_sound.then_some(syllabus).ok_or(Trouble::Damaged)
+    }
+
+    fn has_lesson(&self, lesson: &str) -> bool {
+        self.course.lessons.iter().any(|it| it.lesson == lesson)
+    }
+
+    /// Only a lesson with a quiz may be without stories.
+    fn allows_stories(&self, lesson: &str, names: &[String]) -> bool {
+        !names.is_empty() || self.quiz_of(lesson).is_some()
+    }
+
+    /// The quiz that it sets in one of its lessons.
+    #[doc(hidden)]
+    pub fn quiz_of(&self, lesson: &str) -> Option<&Quiz> {
+        self.quizzes.iter().find(|quiz| quiz.lesson == lesson)
+    }
+
+    /// Sets a quiz in place of its lesson's earlier one. If it lacks that lesson, it takes nothing else of it.
+    #[doc(hidden)]
+    pub fn set_quiz(&mut self, quiz: Quiz) {
+        if !self.has_lesson(&quiz.lesson) {
+            self.course.lessons.push(Chosen {
+                lesson: quiz.lesson.clone(),
+                tasks: Some(Vec::new()),
+                variants: Some(Vec::new()),
+            });
+            self.stories.push((quiz.lesson.clone(), Vec::new()));
+        }
+        self.quizzes.retain(|it| it.lesson != quiz.lesson);
+        self.quizzes.push(quiz);
     }
 
     /// The instructions alone; `None` if they are damaged.
@@ -150,20 +195,24 @@ impl Syllabus {
     /// The query without `words=`, as release 0.1.5 wrote it.
     #[doc(hidden)]
     pub fn plain_query(&self) -> String {
-        let is_taken = |lesson: &str| self.course.lessons.iter().any(|one| one.lesson == lesson);
-        let stories = self.stories.iter().filter(|(lesson, _)| is_taken(lesson));
-        let stories = stories.map(|(lesson, names)| format!("{lesson}:{}", names.join(",")));
+        let quizzes =
+            Vec::from_iter(self.course.lessons.iter().filter_map(|it| self.quiz_of(&it.lesson)).map(Quiz::write));
+        let stories =
+            self.stories.iter().filter(|(lesson, names)| self.has_lesson(lesson) && self.allows_stories(lesson, names));
+        let list = |names: &[String]| if names.is_empty() { NONE.to_owned() } else { names.join(",") };
+        let stories = stories.map(|(lesson, names)| format!("{lesson}:{}", list(names)));
         let stories = stories.collect::<Vec<_>>().join(";");
         let parts = [
             (!stories.is_empty()).then(|| format!("s={stories}&")),
             self.key.as_ref().map(|key| format!("own={key}&")),
             self.hides_solutions.then(|| "hide=1&".to_owned()),
             (!self.assignments.is_empty()).then(|| format!("py={}&", self.assignments.join(","))),
-            (is_taken(briefs::LESSON) && !self.briefs.is_empty())
+            (self.has_lesson(briefs::LESSON) && !self.briefs.is_empty())
                 .then(|| format!("b={}&", briefs::write(&self.briefs))),
             (!self.own_stories.is_empty()).then(|| format!("my={}&", self.own_stories.join(","))),
             (!self.instructions.trim().is_empty()).then(|| format!("do={}&", encoded(self.instructions.trim()))),
-            Some(self.course.query()),
+            (!quizzes.is_empty()).then(|| format!("quiz={}&", quizzes.join(";"))),
+            Some(self.course.query_as(version(!quizzes.is_empty()))),
         ];
         parts.into_iter().flatten().collect()
     }
@@ -177,6 +226,7 @@ impl Syllabus {
             let tasks = tasks.into_iter().filter(|task| chosen.has_task(task));
             let briefs = self.briefs_of(&chosen.lesson).iter().map(|brief| brief.task.clone());
             rules.tasks.extend(tasks.map(str::to_owned).chain(briefs).map(|task| format!("{}/{task}", chosen.lesson)));
+            rules.tasks.extend(self.quiz_of(&chosen.lesson).map(Quiz::full_task));
         }
         let assignments = self.assignments.iter().filter(|id| is_assignment(id));
         rules.tasks.extend(assignments.map(|id| format!("{ID}/{id}")));
@@ -246,7 +296,7 @@ fn read_packed(list: &str) -> Option<Vec<String>> {
 fn read_stories(list: &str) -> Option<Vec<(String, Vec<String>)>> {
     let of_lesson = |part: &str| {
         let (lesson, names) = part.split_once(':')?;
-        let names: Vec<String> = names.split(',').map(str::to_owned).collect();
+        let names = if names == NONE { Vec::new() } else { names.split(',').map(str::to_owned).collect() };
         let are_names = is_name(lesson) && names.iter().all(|name| is_name(name));
         are_names.then(|| (lesson.to_owned(), names))
     };
@@ -358,6 +408,30 @@ mod tests {
         assert_eq!(Syllabus::of_link(&course.query()), Ok(course));
         for text in ["%E4", &"a".repeat(INSTRUCTIONS_CHARS_MAX + 1)] {
             assert_eq!(Syllabus::read(&format!("do={text}&{QUERY}")), Err(Trouble::Damaged));
+        }
+    }
+
+    #[test]
+    fn a_quiz_stands_alone_in_an_address_that_a_reader_of_version_1_refuses() {
+        let mut course = Syllabus::read("l=retry&v=1").unwrap();
+        course.set_quiz(Quiz::new("raft", &[("vote", 45), ("kept", 36)]).unwrap());
+        let query = course.query();
+        assert_eq!(query, "s=raft:-&quiz=raft:kept.36,vote.45&l=retry;raft:-:-&v=2");
+        assert_eq!(Syllabus::read(&query.replace(':', "%3A").replace(',', "%2C")).as_ref(), Ok(&course));
+        assert_eq!(Course::read(&query), Err(Trouble::Newer));
+        assert_eq!(Syllabus::read(&query.replace("v=2", "v=3")), Err(Trouble::Newer));
+        assert!(!Part::of(&query, "raft").unwrap().has_story("raft"));
+        assert_eq!(course.rules(|_| None, &[]).tasks, [course.quizzes[0].full_task()]);
+        course.course.lessons.pop();
+        assert_eq!(course.query(), "l=retry&v=1");
+    }
+
+    #[test]
+    fn a_damaged_list_of_quizzes_is_refused() {
+        let lists = "raft raft:a raft:a.9 raft:a.1000 raft:a.20,a.30 raft:a.20;raft:b.20 paxos:a.20".split(' ');
+        let queries = lists.map(|list| format!("quiz={list}&l=raft&v=2"));
+        for query in queries.chain(["quiz=raft:a.20&l=raft&v=1", "s=raft:-&l=raft&v=1"].map(str::to_owned)) {
+            assert_eq!(Syllabus::read(&query), Err(Trouble::Damaged), "{query}");
         }
     }
 

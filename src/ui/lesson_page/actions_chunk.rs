@@ -12,6 +12,7 @@ use super::{Props, first_run};
 use crate::session::LinkError;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::sheet::CARD_STYLE;
+use crate::ui::column::practice::quiz_page;
 use crate::ui::column::story::{self, Cards};
 use crate::ui::column::{self, Progress};
 use crate::ui::model::modes::Modes;
@@ -52,7 +53,7 @@ pub static ACTIONS: Actions = Actions {
     timeline: &timeline::EXTRAS,
     gestures: &GESTURES,
     views: &LATE_VIEWS,
-    run_page: |route| html! { <RunPage {route} /> },
+    run_page: |route| quiz_page(&route).unwrap_or_else(|| html! { <RunPage {route} /> }),
     open: first_run::open,
     arrive: first_run::arrive,
     command: LessonModel::command,

@@ -1,6 +1,7 @@
 //! The hand-in dialog, which produces the submission that a teacher grades: one line per task.
 
 use super::share::CopyField;
+use crate::homework::quiz::is_quiz;
 use crate::homework::seat::signed;
 use crate::homework::syllabus::Syllabus;
 use crate::homework::{Solved, submission};
@@ -46,9 +47,17 @@ pub struct Run {
 /// The runs that were kept of the tasks that `is_asked` names.
 pub fn kept_runs(lesson: &'static str, solved: &[Solved], is_asked: impl Fn(&str) -> bool) -> Vec<Run> {
     let asked = solved.iter().filter(|one| is_asked(&one.id));
-    let run =
-        |one: &Solved| Some(Run { lesson, task: one.id.clone(), address: run_address(lesson, one.link.as_ref()?) });
+    let run = |one: &Solved| {
+        let address = site_url::site() + &solution_hash(LessonRoute::start(lesson), &one.id, one.link.as_ref()?);
+        Some(Run { lesson, task: one.id.clone(), address })
+    };
     asked.filter_map(run).collect()
+}
+
+/// Where the link that solved a task opens. Answers to a quiz open on the page of that task.
+pub(in crate::ui) fn solution_hash(lesson: LessonRoute, task: &str, link: &str) -> String {
+    let route = LessonRoute { run: Some(link.to_owned()), ..lesson };
+    if is_quiz(task) { route.hash_with(&format!("task={task}")) } else { route.hash() }
 }
 
 /// The whole address of a run that was kept.

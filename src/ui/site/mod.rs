@@ -10,6 +10,7 @@ pub mod offline;
 pub(super) mod practice_progress;
 pub mod progress;
 pub mod qr_code;
+pub(super) mod quiz_progress;
 pub mod share;
 pub mod shell;
 pub mod story_progress;

@@ -9,6 +9,7 @@ mod marks;
 mod programs;
 mod question;
 mod quirks;
+mod quizzes;
 mod whose;
 
 use crate::common::cli::{assert_refused, fed, program, text};

@@ -6,6 +6,7 @@ use super::{TaskName, programs};
 use crate::briefs;
 use crate::hand_in::Claim;
 use crate::hand_in::label::Labeller;
+use crate::quiz::is_quiz;
 use crate::syntax::carries_code;
 use kit::session::lesson_of;
 
@@ -33,7 +34,9 @@ impl Tasks<'_> {
         };
         let is_brief =
             lesson.trim().eq_ignore_ascii_case(briefs::LESSON) && briefs::is_brief(&id.trim().to_ascii_lowercase());
-        if is_brief || self.0.iter().any(|task| is_it(&task)) {
+        let is_quiz = is_quiz(&id.trim().to_ascii_lowercase())
+            && self.0.iter().any(|task| task.lesson.eq_ignore_ascii_case(lesson.trim()));
+        if is_brief || is_quiz || self.0.iter().any(|task| is_it(&task)) {
             return Some(words.replace(' ', "").to_ascii_lowercase());
         }
         let is_title = |title: &String| title.eq_ignore_ascii_case(words);

@@ -43,6 +43,26 @@ pub struct Checked {
 }
 
 impl Checked {
+    /// A result with a grade, and as yet without a task or a run.
+    pub(super) fn unplayed(hand_in: &HandIn, grade: Grade) -> Self {
+        Self {
+            student: hand_in.student,
+            file: hand_in.file,
+            source: hand_in.source,
+            label: hand_in.label.clone(),
+            grade,
+            task: None,
+            link: None,
+            seed: 0,
+            print: None,
+            has_few_answers: false,
+            is_sites: false,
+            is_program: false,
+            is_unchecked: false,
+            property: None,
+        }
+    }
+
     /// Whether a program was handed in, and not a run: see [`crate::code`].
     pub const fn is_program(&self) -> bool {
         self.is_program
@@ -102,22 +122,7 @@ impl Checker {
     /// The result for each task that a run is handed in for.
     pub fn check(&self, hand_in: &HandIn) -> Vec<Checked> {
         let (grade, run) = examined(&hand_in.row, self.find, self.lang);
-        let mut plain = Checked {
-            student: hand_in.student,
-            file: hand_in.file,
-            source: hand_in.source,
-            label: hand_in.label.clone(),
-            grade,
-            task: None,
-            link: None,
-            seed: 0,
-            print: None,
-            has_few_answers: false,
-            is_sites: false,
-            is_program: false,
-            is_unchecked: false,
-            property: None,
-        };
+        let mut plain = Checked::unplayed(hand_in, grade);
         let Some(run) = run else {
             plain.task = Some(plain.grade.task.clone()).filter(|task| task.contains('/'));
             return vec![plain];

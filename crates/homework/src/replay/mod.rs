@@ -3,3 +3,4 @@
 pub mod check;
 pub mod code;
 pub mod grade;
+mod quiz;

@@ -1,12 +1,14 @@
-//! The tab *Practice*. Its code is one chunk, and each lesson's questions are another.
+//! The tab *Practice*, and the page of a course's quiz. Their code is one chunk, and each lesson's questions are another.
 
 mod keys;
 mod page;
 mod question;
+mod quiz;
 mod summary;
 
 use crate::chunk::Missing;
 use crate::homework::course::Part;
+use crate::homework::quiz::is_quiz;
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::Session;
@@ -17,6 +19,7 @@ use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::act::Act;
 use crate::ui::model::practice::picture::Picture;
 use crate::ui::model::route::{LessonRoute, READ};
+use crate::ui::site::shell::Shell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -46,6 +49,9 @@ pub struct Props {
     pub lesson: &'static str,
     pub course: Option<Rc<Part>>,
     pub on: Callback<Act>,
+    /// The address of a quiz or of its answers, which is shown in place of the tab's round.
+    #[prop_or_default]
+    pub quiz: Option<LessonRoute>,
 }
 
 impl Props {
@@ -63,6 +69,18 @@ impl Props {
 /// A part of a [`Picture`], whose texts are escaped.
 fn markup(html: String) -> Html {
     Html::from_html_unchecked(html.into())
+}
+
+/// The whole page, if the address names a quiz as its task.
+pub(in crate::ui) fn quiz_page(route: &LessonRoute) -> Option<Html> {
+    route.task.as_deref().filter(|task| is_quiz(task))?;
+    let lesson = *lessons::practice::IDS.iter().find(|id| **id == route.id)?;
+    let course = route.course.as_ref().and_then(|query| Part::of(query, lesson)).map(Rc::new);
+    Some(html! {
+        <Shell class="quiz-page" course={route.course.clone().map(AttrValue::from)}>
+            <Loader {lesson} {course} on={Callback::noop()} quiz={Some(route.clone())} />
+        </Shell>
+    })
 }
 
 /// The tab, once its chunk has loaded.
@@ -85,6 +103,7 @@ fn QuestionLoader(props: &Props) -> Html {
     });
     match *fetched {
         None => html! { <p class="page quiet" role="status">{ strings.lab_coming }</p> },
+        Some(Ok(practice)) if props.quiz.is_some() => html! { <quiz::QuizPage {practice} tab={props.clone()} /> },
         Some(Ok(practice)) => html! { <page::PracticePage {practice} tab={props.clone()} /> },
         Some(Err(Missing)) => html! {
             <div class="page">

@@ -1,7 +1,7 @@
 //! Connects a [`Round`] to the page: its address, its storage, the keys and the focus.
 
 use super::question::QuestionView;
-use super::{keys, summary};
+use super::{keys, quiz, summary};
 use crate::questions::{Question, address_name};
 use crate::strings::PracticeStrings;
 use crate::ui::browser::focus::{come_to, focus_on, is_on_page};
@@ -26,7 +26,7 @@ impl PartialEq for Props {
     }
 }
 
-fn random_seed() -> u64 {
+pub fn random_seed() -> u64 {
     (js_sys::Math::random() * 1e15) as u64
 }
 
@@ -71,25 +71,41 @@ fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
             round.set(next);
         })
     };
-    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_act, has_keys)| {
-        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_act.clone()));
-        move || drop(listener)
-    });
     use_effect_with(((*round).clone(), lang), move |(round, _)| {
         set_in_address(PRACTICE, Some(&moment.map_or_else(|| "1".to_owned(), |it| address_name(practice, &it))));
         save_round(lesson, &round.save(practice));
         round.score().inspect(|score| keep_score(lesson, *score));
     });
-    use_effect_with((moment, round.turn().is_some_and(|it| it.is_right.is_some())), |(_, is_answered)| {
-        move_focus(*is_answered)
-    });
+    use_keys_and_focus(&round, &on_press, tab);
     match (&*question, round.turn()) {
         (Some(question), Some(turn)) => {
-            QuestionView { question, turn, round: &round, tab, on_press: &on_press, strings: PracticeStrings::of(lang) }
-                .draw()
+            let banner = quiz::reminder(tab, lang).unwrap_or_default();
+            QuestionView {
+                question,
+                turn,
+                banner,
+                round: &round,
+                tab,
+                on_press: &on_press,
+                strings: PracticeStrings::of(lang),
+            }
+            .draw()
         }
         _ => summary::draw(practice, &round, tab, &on_press, lang),
     }
+}
+
+#[hook]
+pub fn use_keys_and_focus(round: &Round, on_press: &Callback<Press>, tab: &super::Props) {
+    let prefs = use_prefs();
+    let moment = round.turn().map(|turn| turn.moment);
+    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_act, has_keys)| {
+        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_act.clone()));
+        move || drop(listener)
+    });
+    use_effect_with((moment, round.turn().is_some_and(|it| it.is_right.is_some())), |(_, is_answered)| {
+        move_focus(*is_answered)
+    });
 }
 
 fn move_focus(is_answered: bool) {

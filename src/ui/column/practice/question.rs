@@ -7,7 +7,7 @@ use crate::strings::PracticeStrings;
 use crate::ui::browser::site_url::packed_course;
 use crate::ui::column::variants::is_taken;
 use crate::ui::model::practice::picture::Picture;
-use crate::ui::model::practice::round::{Press, QUESTIONS, Round, Turn};
+use crate::ui::model::practice::round::{Press, Round, Turn};
 use crate::ui::model::practice::variant_that_chooses;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -24,6 +24,8 @@ pub struct QuestionView<'a> {
     pub tab: &'a Props,
     pub on_press: &'a Callback<Press>,
     pub strings: &'static PracticeStrings,
+    /// What stands above the question.
+    pub banner: Html,
 }
 
 /// A mark for each question of the round.
@@ -41,13 +43,15 @@ impl QuestionView<'_> {
         let Self { question, strings, .. } = self;
         let (is_answered, options) = (self.turn.is_right.is_some(), &question.prompt.options);
         let Picture { main, history, twins } = Picture::of_question(question, is_answered);
-        let count = fill(strings.question_of, &[&(self.round.shown() + 1).to_string(), &QUESTIONS.to_string()]);
+        let count =
+            fill(strings.question_of, &[&(self.round.shown() + 1).to_string(), &self.round.turns().len().to_string()]);
         let are_short = options.iter().all(|it| it.text.len() <= SHORT_OPTION);
         let id = format!("{}/{}/{}", self.tab.lesson, question.kind().id, question.moment.number);
         // The key closes the rule, and resets all scrolling, for the next question.
         Html::from_iter([html! {
             <div key={id.clone()} class="practice" data-question={id.clone()}>
                 <div class="practice__head">
+                    { self.banner.clone() }
                     <p id="practice-count">{ count }{ progress(self.round) }</p>
                     <h2 class="practice__title" tabindex="-1" aria-describedby="practice-count">
                         <span>{ question.identity() }</span>{ " " }{ &question.prompt.situation }
@@ -136,7 +140,7 @@ impl QuestionView<'_> {
         let is_ready = turn.is_right.is_some() || !turn.is_blank();
         let label = match turn.is_right {
             None => strings.check,
-            Some(_) if round.shown() + 1 == QUESTIONS => strings.to_summary,
+            Some(_) if round.shown() + 1 == round.turns().len() => strings.to_summary,
             Some(_) => strings.next,
         };
         html! {

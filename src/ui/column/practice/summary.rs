@@ -13,6 +13,25 @@ use yew::prelude::*;
 pub fn draw(practice: &Practice, round: &Round, tab: &Props, on_press: &Callback<Press>, lang: Lang) -> Html {
     let (strings, missed) = (PracticeStrings::of(lang), round.missed());
     let out_of_all = |words, score: usize| fill(words, &[&score.to_string(), &QUESTIONS.to_string()]);
+    html! {
+        <div class="page practice-summary">
+            <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
+            <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
+            if missed.is_empty() { <p>{ strings.none_missed }</p> }
+            { missed_cases(practice, round, tab, lang) }
+            <div class="practice__buttons">
+                { back_button(on_press, strings) }
+                <button type="button" class="btn btn--primary practice__next" onclick={on_press.reform(|_| Press::Forward)}>
+                    { if missed.is_empty() { strings.again } else { strings.again_missed } }{ icon(Sign::Onward) }
+                </button>
+            </div>
+        </div>
+    }
+}
+
+/// Each missed case with its rule.
+pub fn missed_cases(practice: &Practice, round: &Round, tab: &Props, lang: Lang) -> Html {
+    let (strings, missed) = (PracticeStrings::of(lang), round.missed());
     let missed_of_kind =
         |(index, kind): (usize, &KindInfo)| {
             let cases =
@@ -26,21 +45,9 @@ pub fn draw(practice: &Practice, round: &Round, tab: &Props, on_press: &Callback
         })
         };
     html! {
-        <div class="page practice-summary">
-            <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
-            <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
-            if missed.is_empty() {
-                <p>{ strings.none_missed }</p>
-            } else {
-                <h3>{ strings.missed }</h3>
-                <ul>{ for practice.kinds.iter().enumerate().filter_map(missed_of_kind) }</ul>
-            }
-            <div class="practice__buttons">
-                { back_button(on_press, strings) }
-                <button type="button" class="btn btn--primary practice__next" onclick={on_press.reform(|_| Press::Forward)}>
-                    { if missed.is_empty() { strings.again } else { strings.again_missed } }{ icon(Sign::Onward) }
-                </button>
-            </div>
-        </div>
+        if !missed.is_empty() {
+            <h3>{ strings.missed }</h3>
+            <ul>{ for practice.kinds.iter().enumerate().filter_map(missed_of_kind) }</ul>
+        }
     }
 }

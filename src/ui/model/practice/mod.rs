@@ -1,6 +1,7 @@
 //! The tab *Practice* and *See as this node*. Their pictures are written as HTML text, so that native tests can check that
 //! they reveal nothing.
 
+pub mod attempt;
 mod markup;
 pub mod perspective;
 pub mod picture;

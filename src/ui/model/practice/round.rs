@@ -3,6 +3,7 @@
 use crate::homework::query::{unstuck, value};
 use crate::i18n::{Lang, say};
 use crate::questions::{Question, address_name, draw, is_same_case};
+use crate::quizzes::is_right;
 use crate::ui::model::route::PRACTICE;
 use kit::joined;
 use practice::{Moment, Practice};
@@ -83,9 +84,14 @@ impl Turn {
         self.chosen == 0
     }
 
+    /// The ids of the chosen options.
+    pub fn chosen_ids(&self, question: &Question) -> Vec<String> {
+        let options = question.prompt.options.iter().enumerate();
+        options.filter(|(index, _)| self.has_chosen(*index)).map(|(_, it)| it.id.clone()).collect()
+    }
+
     fn mark(&mut self, question: &Question) {
-        let mut options = question.prompt.options.iter().enumerate();
-        self.is_right = Some(options.all(|(index, it)| self.has_chosen(index) == question.answer.has(&it.id)));
+        self.is_right = Some(is_right(&question.answer, &self.chosen_ids(question)));
     }
 }
 
@@ -116,6 +122,23 @@ impl Round {
                 round
             }
         }
+    }
+
+    /// A round whose first questions were answered with the options of these ids. It shows what follows them.
+    pub fn answered(practice: &'static Practice, moments: &[Moment], answers: &[Vec<String>]) -> Self {
+        let mut turns = Vec::from_iter(moments.iter().map(|&moment| Turn { moment, chosen: 0, is_right: None }));
+        for (turn, ids) in turns.iter_mut().zip(answers) {
+            let question = Question::new(practice, turn.moment, Lang::En);
+            let options = question.prompt.options.iter().enumerate();
+            turn.chosen = options.map(|(index, it)| u8::from(ids.contains(&it.id)) << index).sum();
+            turn.is_right = Some(is_right(&question.answer, ids));
+        }
+        Self { turns, shown: answers.len() }
+    }
+
+    /// The same at its first question.
+    pub fn rewound(self) -> Self {
+        Self { shown: 0, ..self }
     }
 
     /// A round of other questions, which has each case that was missed in this one.
@@ -168,7 +191,7 @@ impl Round {
             }
             (Press::Option(_) | Press::Digit(_), _) => {}
             (Press::Forward, Some((turn, question))) => turn.mark(question),
-            (Press::Forward, None) => self.shown = QUESTIONS.min(self.shown + 1),
+            (Press::Forward, None) => self.shown = self.turns.len().min(self.shown + 1),
             (Press::Back, _) => self.shown = self.shown.saturating_sub(1),
         }
     }

@@ -4,12 +4,15 @@ use super::results::Graded;
 use crate::homework::briefs::{SetBrief, Wording, is_brief};
 use crate::homework::check::Checked;
 use crate::homework::marks::{Mark, Marks};
+use crate::homework::quiz::is_quiz;
 use crate::i18n::{Lang, say};
 use crate::session::lesson_of;
 use crate::strings::LabStrings;
-use crate::ui::browser::texts;
+use crate::ui::browser::{site_url, texts};
+use crate::ui::model::route::LessonRoute;
 use crate::ui::pages::homework::briefs::{self, as_scorecard};
-use crate::ui::site::hand_in::run_address;
+use crate::ui::pages::homework::quizzes;
+use crate::ui::site::hand_in::{run_address, solution_hash};
 use crate::ui::widgets::icons::{Sign, icon};
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -43,6 +46,9 @@ pub struct Props {
 /// The title of `lesson/task`.
 pub fn task_title(task: &str, set: &[SetBrief], lang: Lang) -> AttrValue {
     let (lesson, id) = task.split_once('/').unwrap_or_default();
+    if is_quiz(id) {
+        return quizzes::title(lesson, lang).into();
+    }
     if is_brief(id) {
         let unnamed = SetBrief { task: id.to_owned(), wording: Wording::default() };
         return briefs::title(set.iter().find(|it| it.task == id).unwrap_or(&unnamed), lang).into();
@@ -145,9 +151,10 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
 
 /// A link to the run of a hand-in, if it has one. It opens beside the results.
 fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
-    let task = one.task.as_ref().and_then(|task| task.rsplit('/').next()).unwrap_or_default();
+    let (lesson, task) = one.task.as_ref().and_then(|task| task.split_once('/')).unwrap_or_default();
     let address = |link: &String| match one.is_program() {
         true => Some(run_address(workshop::ID, link)),
+        false if is_quiz(task) => Some(site_url::site() + &solution_hash(LessonRoute::start(lesson), task, link)),
         false => Some(as_scorecard(run_address(&lesson_of(link).ok()?, link), link, task)),
     };
     match one.link.as_ref().and_then(address) {

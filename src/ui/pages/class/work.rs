@@ -4,8 +4,10 @@ use super::programs::{Halt, Programs};
 use crate::homework::check::{Checked, Checker};
 use crate::homework::code::Code;
 use crate::homework::intake::{Columns, Intake, Pile, TaskName};
+use crate::homework::quiz::AnswerSheet;
 use crate::i18n::Lang;
 use crate::lessons;
+use crate::quizzes::fetch_score;
 use crate::session::lesson_of;
 use crate::ui::browser::chunks::{self, Chunk};
 use crate::ui::browser::deferred::next_task;
@@ -94,6 +96,9 @@ pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> boo
                 Err(Halt::NoPython(_)) if host == Host::Thread => return false,
                 Err(Halt::NoPython(row)) => pace.checked.push(*row),
             }
+        } else if let Some(sheet) = AnswerSheet::handed_in(hand_in) {
+            let Ok(score) = fetch_score(&sheet).await else { return false };
+            pace.checked.push(sheet.checked(hand_in, score, lang));
         } else {
             pace.checked.extend(checker.check(hand_in));
         }

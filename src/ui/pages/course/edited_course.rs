@@ -5,8 +5,8 @@ use super::teach::asked_query;
 use crate::homework::course::Trouble;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
-use crate::lessons;
 use crate::lessons::design::scorecard::Level;
+use crate::quizzes;
 use crate::strings::{CourseStrings, LabStrings};
 use crate::ui::browser::documents::documents;
 use crate::ui::browser::{chunks, site_url};
@@ -65,7 +65,8 @@ impl EditedCourse {
 
 /// Removes what this version lacks, and returns its names.
 fn remove_unknown(syllabus: &mut Syllabus) -> Vec<String> {
-    let lacking = syllabus.lacking(chunks::entry, lessons::story_names);
+    let lacking = quizzes::lacking(syllabus, chunks::entry);
+    syllabus.quizzes.retain(quizzes::is_available);
     let keep = |lesson: &str, names: &mut Vec<String>| {
         names.retain(|name| !lacking.contains(&format!("{lesson}/{name}")));
     };
@@ -76,7 +77,7 @@ fn remove_unknown(syllabus: &mut Syllabus) -> Vec<String> {
     });
     syllabus.stories.retain_mut(|(lesson, names)| {
         keep(lesson, names);
-        !names.is_empty()
+        !names.is_empty() || syllabus.quizzes.iter().any(|quiz| quiz.lesson == *lesson)
     });
     keep(workshop::ID, &mut syllabus.assignments);
     let unknown_briefs = syllabus.briefs.extract_if(.., |brief| Level::of_task(&brief.task).is_err());

@@ -46,6 +46,7 @@ impl Choosing<'_> {
         let toggle = self.changing(move |syllabus| {
             syllabus.course.lessons.retain(|chosen| chosen.lesson != id);
             syllabus.stories.retain(|(lesson, _)| lesson != id);
+            syllabus.quizzes.retain(|quiz| quiz.lesson != id);
             if place.is_none() {
                 syllabus.course.lessons.push(Chosen::all(id));
                 let tasks = (entry.tasks)().into_iter().filter(|task| !is_warm_up(id, task));
@@ -63,7 +64,9 @@ impl Choosing<'_> {
                         aria-label={format!("{}: {title}", lab.guide)}>{ lab.guide }</a>
                 </div>
                 if place.is_some() {
-                    { for [Kind::Stories, Kind::Tasks].map(|kind| self.list(kind)) }
+                    { self.list(Kind::Stories) }
+                    { super::quiz_editor::chooser(self) }
+                    { self.list(Kind::Tasks) }
                     <details><summary>{ lab.teach_variants_note }</summary>{ self.list(Kind::Variants) }</details>
                 }
                 if place.is_some() && id == DESIGN { { super::brief_editor::chooser(self.syllabus, self.set, self.lang) } }
@@ -72,7 +75,7 @@ impl Choosing<'_> {
     }
 
     /// A callback that makes this change.
-    fn changing<E: 'static>(&self, change: impl Fn(&mut Syllabus) + 'static) -> Callback<E> {
+    pub fn changing<E: 'static>(&self, change: impl Fn(&mut Syllabus) + 'static) -> Callback<E> {
         let syllabus = self.syllabus.clone();
         self.set.reform(move |_| {
             let mut changed = syllabus.clone();
@@ -81,11 +84,16 @@ impl Choosing<'_> {
         })
     }
 
+    /// A lesson keeps at least one story, unless it has a quiz.
+    fn needs_story(&self) -> bool {
+        self.syllabus.quiz_of(self.entry.about.id).is_none()
+    }
+
     fn list(&self, kind: Kind) -> Html {
         let (entry, lang) = (self.entry, self.lang);
         let (all, taken) = (names(entry, kind), taken(self.syllabus, entry, kind));
         let (role, legend) = match kind {
-            Kind::Stories if all.len() < 2 => return Html::default(),
+            Kind::Stories if all.len() < 2 && self.needs_story() => return Html::default(),
             Kind::Stories => ("stories", lang.pick("Stories: {0}", "讲解：{0}")),
             Kind::Tasks => ("tasks", LabStrings::of(lang).teach_tasks),
             Kind::Variants => ("variants", LabStrings::of(lang).teach_variants),
@@ -105,7 +113,7 @@ impl Choosing<'_> {
                     </div>
                 }
                 <div class="beside__columns">{ for boxes }</div>
-                if kind == Kind::Stories && taken.len() == 1 { <p class="field__help">{ LabStrings::of(lang).teach_last_story }</p> }
+                if kind == Kind::Stories && taken.len() == 1 && self.needs_story() { <p class="field__help">{ LabStrings::of(lang).teach_last_story }</p> }
             </fieldset>
         }
     }
@@ -116,8 +124,7 @@ impl Choosing<'_> {
         let mut then = taken.to_vec();
         then.retain(|other| *other != name);
         then.extend((!on).then_some(name));
-        // A lesson keeps at least one story.
-        let is_last = kind == Kind::Stories && then.is_empty();
+        let is_last = kind == Kind::Stories && then.is_empty() && self.needs_story();
         let toggle = self.changing(move |syllabus| take(syllabus, entry, kind, &then));
         let task = self.prose.get(&format!("task.{name}")).filter(|_| kind == Kind::Tasks);
         let label = match kind {

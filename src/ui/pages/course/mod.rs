@@ -11,12 +11,15 @@ mod lesson_choice;
 mod lesson_editor;
 mod my_courses;
 mod own_stories;
+mod quick_quiz;
+mod quiz_editor;
 mod quizzes;
 mod student_id;
 pub(super) mod teach;
 mod workload;
 
 use super::homework::assignments;
+use super::homework::quizzes::row as quiz_row;
 use super::homework::task_row::{Of, task_row};
 use super::homework::{briefs, storage};
 use super::lesson_prose::{Words, use_words};
@@ -138,7 +141,7 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
         "" => strings.course,
         title => title,
     };
-    let lacking = syllabus.lacking(chunks::entry, lessons::story_names);
+    let lacking = crate::quizzes::lacking(syllabus, chunks::entry);
     let is_solved =
         |task: &String| task.split_once('/').is_some_and(|(id, task)| solved_before(id).iter().any(|it| it.id == task));
     // A package reports to its platform by itself.
@@ -186,11 +189,14 @@ fn present_link(syllabus: &Syllabus, class: &'static str, lang: Lang) -> Option<
     Some(html! { <a {class} href={address}>{ LabStrings::of(lang).course_present }</a> })
 }
 
-/// The ways into a lesson, one for each of its stories that the course has, and the minutes of those.
+/// The ways into a lesson, one for each of its stories that the course has, and the minutes of those, or else of its quiz.
 fn stories(entry: &Entry, syllabus: &Syllabus, route: &LessonRoute, lang: Lang) -> (Html, u16) {
     let (about, lab) = (entry.about, LabStrings::of(lang));
     let all = lessons::stories(about.id).iter().enumerate();
     let taken: Vec<_> = all.filter(|(_, story)| is_offered(syllabus, about.id, story.name)).collect();
+    if taken.is_empty() && syllabus.quiz_of(about.id).is_some() {
+        return (Html::default(), workload::QUIZ_MINUTES);
+    }
     let further = taken.iter().skip(1).map(|(place, story)| {
         let words = format!("{}{}{}", FURTHER.get(lang), lab.colon, lessons::story_title(about, *place, lang));
         html! { <a class="btn" href={route.story_hash(story.name)}>{ words }</a> }
@@ -221,6 +227,7 @@ fn lesson(
     let of = Of { lesson: id, prose: words.of(id), solved: &solved, course: Some(query), on_hand_in, lang };
     let route = LessonRoute { course: Some(query.to_owned()), ..LessonRoute::start(id) };
     let briefs = syllabus.briefs_of(id).iter().map(|brief| briefs::row(&of, brief));
+    let quiz = syllabus.quiz_of(id).map(|quiz| quiz_row(&of, &quiz.task()));
     let (ways, length) = stories(entry, syllabus, &route, lang);
     html! {
         <li key={id} class="beside__lesson" data-lesson={id}>
@@ -230,7 +237,7 @@ fn lesson(
                 { tile::picture(lessons::tile_picture(id), lang) }
             </div>
             { ways }
-            <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)).chain(briefs) }</ol>
+            <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)).chain(briefs).chain(quiz) }</ol>
             if !names.is_empty() {
                 <details>
                     <summary>{ lab.course_optional }</summary>

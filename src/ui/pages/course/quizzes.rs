@@ -1,6 +1,7 @@
 //! The view *Quizzes and exams*.
 
 use super::lesson_choice::LessonChoice;
+use super::quick_quiz::QuickQuiz;
 use super::teach::{head, way};
 use crate::i18n::Lang;
 use crate::lessons::practice;
@@ -13,6 +14,7 @@ pub fn quizzes(lang: Lang) -> Html {
     html! {
         <>
             { head(CourseStrings::of(lang).quizzes, Html::default()) }
+            <QuickQuiz {lang} />
             <ul class="beside__ways" data-role="ways">
                 { in_class(lang) }
                 { sheet(lang) }
@@ -25,7 +27,7 @@ fn in_class(lang: Lang) -> Html {
     let strings = CourseStrings::of(lang);
     let links = Callback::from(move |lesson: &'static str| {
         let href = LessonRoute::start(lesson).hash_with(&format!("{PRACTICE}=1"));
-        html! { <a class="btn btn--primary" {href}>{ strings.in_class_open }</a> }
+        html! { <a class="btn" {href}>{ strings.in_class_open }</a> }
     });
     let choice = html! { <LessonChoice label={strings.in_class_lesson} only={Some(practice::IDS)} {links} {lang} /> };
     way(strings.in_class, strings.in_class_note, choice)

@@ -1,5 +1,6 @@
 //! A rough estimate of the time that tasks take, from the length of their stored solutions.
 
+use crate::homework::quiz::{QUESTIONS, is_quiz};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::session::{asked_rule, script_of};
@@ -12,6 +13,8 @@ use yew::prelude::*;
 
 /// The acts of a design or of a rule say nothing of the thought that it took.
 pub const DESIGN_MINUTES: u16 = 15;
+/// A minute for each question of one attempt.
+pub const QUIZ_MINUTES: u16 = QUESTIONS as u16;
 
 /// How many acts the solution of each `lesson/task` has.
 #[derive(Clone, Default)]
@@ -23,6 +26,7 @@ impl Workload {
         let (_, id) = task.split_once('/')?;
         match is_level(id) || asked_rule(id).is_some() {
             true => Some(DESIGN_MINUTES),
+            false if is_quiz(id) => Some(QUIZ_MINUTES),
             false => Some((5 + (self.0.get(task)? + 2) / 5 * 5).min(30) as u16),
         }
     }

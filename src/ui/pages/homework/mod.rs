@@ -3,6 +3,7 @@
 pub(super) mod assignments;
 pub(super) mod briefs;
 mod import_export;
+pub(super) mod quizzes;
 pub(super) mod storage;
 pub(super) mod task_row;
 
@@ -121,6 +122,8 @@ struct Shown {
     entry: &'static Entry,
     tasks: Vec<&'static str>,
     briefs: Vec<SetBrief>,
+    /// The ids of its quizzes.
+    quizzes: Vec<String>,
     /// The query of the course that it is taken in.
     course: Option<String>,
     /// Whether the page shows no other lesson.
@@ -129,7 +132,8 @@ struct Shown {
 
 impl Shown {
     fn ids(&self) -> Vec<&str> {
-        self.tasks.iter().copied().chain(self.briefs.iter().map(|it| &*it.task)).collect()
+        let briefs = self.briefs.iter().map(|it| &*it.task);
+        self.tasks.iter().copied().chain(briefs).chain(self.quizzes.iter().map(String::as_str)).collect()
     }
 }
 
@@ -140,6 +144,7 @@ fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
             entry,
             tasks: (entry.tasks)(),
             briefs: briefs::won(entry.about.id),
+            quizzes: quizzes::passed(entry.about.id),
             course: None,
             is_alone: false,
         });
@@ -154,6 +159,7 @@ fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
             entry,
             tasks,
             briefs: syllabus.briefs_of(&chosen.lesson).to_vec(),
+            quizzes: Vec::from_iter(syllabus.quiz_of(&chosen.lesson).map(|quiz| quiz.task())),
             course: Some(query.clone()),
             is_alone: course.lessons.len() == 1,
         })
@@ -175,5 +181,6 @@ fn lesson(lang: Lang, shown: &Shown, homework: &Homework, words: &Words, on_hand
     let fold = Fold { about: entry.about, route, count, is_open: *is_alone || is_under_way };
     let rows =
         shown.tasks.iter().map(|task| task_row(&of, task)).chain(shown.briefs.iter().map(|it| briefs::row(&of, it)));
+    let rows = rows.chain(shown.quizzes.iter().map(|task| quizzes::row(&of, task)));
     fold.around(html! { <ol class="beside__list">{ for rows }</ol> }, lang)
 }

@@ -1,7 +1,8 @@
 //! The reader's homework in browser storage, as the pages read and write it.
 
-use super::assignments;
+use super::{assignments, quizzes};
 use crate::homework::file::Homework;
+use crate::homework::quiz::is_quiz;
 use crate::homework::seat::unsigned;
 use crate::homework::{Solved, briefs, merge};
 use crate::lessons::Entry;
@@ -66,7 +67,9 @@ pub async fn take(file: &Homework) -> Taken {
         let entry = chunks::entry(lesson);
         let tasks = entry.map_or_else(Vec::new, |entry| (entry.tasks)());
         let (known, other): (Vec<_>, Vec<_>) = theirs.iter().cloned().partition(|solved| {
-            tasks.contains(&&*solved.id) || lesson == briefs::LESSON && briefs::is_brief(&solved.id)
+            tasks.contains(&&*solved.id)
+                || is_quiz(&solved.id)
+                || lesson == briefs::LESSON && briefs::is_brief(&solved.id)
         });
         taken.left_out += other.len();
         let mine = solved_before(lesson);
@@ -117,6 +120,9 @@ fn take_programs(theirs: &[Solved], taken: &mut Taken) {
 /// Whether a run does what it is kept for. One that was never kept can not be asked, nor one of another
 /// version of the engine; a course with own seeds takes neither.
 async fn solves(entry: &Entry, solved: &Solved) -> bool {
+    if is_quiz(&solved.id) {
+        return quizzes::passes(solved).await;
+    }
     let Some(link) = &solved.link else {
         return enrolment::own().is_none();
     };

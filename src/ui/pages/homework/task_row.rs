@@ -2,12 +2,13 @@
 
 use super::briefs::as_scorecard;
 use crate::homework::Solved;
+use crate::homework::quiz::is_quiz;
 use crate::i18n::Lang;
-use crate::strings::{LabStrings, MoreStrings, Strings};
+use crate::strings::{LabStrings, MoreStrings, QuizStrings, Strings};
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::warm_ups::warm_up_suffix;
-use crate::ui::site::hand_in::{Run, kept_runs};
+use crate::ui::site::hand_in::{Run, kept_runs, solution_hash};
 use crate::ui::site::progress::light;
 use yew::prelude::*;
 
@@ -60,17 +61,16 @@ pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
     if runs.is_empty() {
         return html! { <p class="quiet">{ more.no_run }</p> };
     }
-    let route =
-        LessonRoute { run: solved.link.clone(), course: of.course.map(str::to_owned), ..LessonRoute::start(of.lesson) };
-    let href = as_scorecard(route.hash(), solved.link.as_deref().unwrap_or_default(), &solved.id);
+    let link = solved.link.as_deref().unwrap_or_default();
+    let route = LessonRoute { course: of.course.map(str::to_owned), ..LessonRoute::start(of.lesson) };
+    let href = as_scorecard(solution_hash(route, &solved.id, link), link, &solved.id);
+    let open = if is_quiz(&solved.id) { QuizStrings::of(of.lang).see_answers } else { lab.open_run };
     let press = of.on_hand_in.reform(move |_: MouseEvent| runs.clone());
     html! {
         <div class="beside__row">
             <button type="button" class="btn" data-role="hand-in" onclick={press}
                 aria-label={format!("{} {title}", more.hand_in_open)}>{ more.hand_in_open }</button>
-            <a class="btn" {href} aria-label={format!("{}: {title}", lab.open_run)}>
-                { lab.open_run }
-            </a>
+            <a class="btn" {href} aria-label={format!("{open}: {title}")}>{ open }</a>
         </div>
     }
 }

@@ -40,7 +40,12 @@ fn course_details(syllabus: &Syllabus, lang: Lang) -> String {
     let stories = |id| lessons::stories(id).iter().filter(|story| is_offered(syllabus, id, story.name)).count();
     let parts = [
         counted(abouts.clone().map(|about| stories(about.id)).sum(), strings.one_story, strings.story_count),
-        counted(syllabus.rules(chunks::entry, &[]).tasks.len(), strings.one_task, strings.tasks),
+        counted(
+            syllabus.rules(chunks::entry, &[]).tasks.len() - syllabus.quizzes.len(),
+            strings.one_task,
+            strings.tasks,
+        ),
+        counted(syllabus.quizzes.len(), strings.one_quiz, strings.quiz_count),
         syllabus.key.as_ref().map(|_| strings.own_seeds.to_owned()),
     ];
     let own_stories = syllabus.own_stories.iter().flat_map(|packed| Story::unpack(packed, lang));

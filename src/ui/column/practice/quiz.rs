@@ -1,0 +1,188 @@
+//! The page on which a student takes a course's quiz, and on which anyone reads the answers that were handed in.
+
+use super::page::{Props, random_seed, use_keys_and_focus};
+use super::question::{QuestionView, back_button, progress};
+use super::summary::missed_cases;
+use crate::homework::quiz::{AnswerSheet, QUESTIONS, Quiz};
+use crate::i18n::{Lang, fill};
+use crate::questions::Question;
+use crate::strings::{PracticeStrings, QuizStrings};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::{enrolment, site_url};
+use crate::ui::model::practice::attempt::Attempt;
+use crate::ui::model::practice::round::Press;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::site::quiz_progress::{save, saved};
+use practice::Practice;
+use yew::prelude::*;
+
+#[derive(Copy, Clone, PartialEq)]
+enum Problem {
+    NotSet,
+    Damaged,
+    Lacking,
+    MovedOn,
+    Unkept,
+}
+
+impl Problem {
+    fn notice(self, lang: Lang) -> Html {
+        let strings = QuizStrings::of(lang);
+        let words = match self {
+            Self::NotSet => strings.not_set,
+            Self::Damaged => strings.damaged,
+            Self::Lacking => strings.lacking,
+            Self::MovedOn => strings.moved_on,
+            Self::Unkept => strings.unkept,
+        };
+        html! { <div class="notice notice--bad" role="alert">{ words }</div> }
+    }
+}
+
+#[derive(Clone, PartialEq)]
+struct State {
+    attempt: Attempt,
+    /// Whether the answers are those of a link. They are only read, and earn the reader nothing.
+    is_review: bool,
+    warning: Option<Problem>,
+}
+
+impl State {
+    fn open(practice: &'static Practice, route: &LessonRoute) -> Result<Self, Problem> {
+        if let Some(link) = &route.run {
+            let sheet = AnswerSheet::of_link(link).filter(|it| it.is_complete() && it.quiz.lesson == route.id);
+            let Attempt { sheet, round } =
+                Attempt::of(practice, sheet.ok_or(Problem::Damaged)?).ok_or(Problem::Lacking)?;
+            return Ok(Self { attempt: Attempt { sheet, round: round.rewound() }, is_review: true, warning: None });
+        }
+        let quiz = route.course.as_ref().and_then(|query| Quiz::in_course(query, &route.id));
+        Self::resume(practice, &quiz.filter(|quiz| route.task == Some(quiz.task())).ok_or(Problem::NotSet)?)
+    }
+
+    /// The seed is any of the student's, or a private window would reveal the questions that this one is going to ask.
+    fn resume(practice: &'static Practice, quiz: &Quiz) -> Result<Self, Problem> {
+        Attempt::resume(practice, quiz, saved(quiz), enrolment::seed(random_seed()))
+            .map(Self::saving)
+            .ok_or(Problem::Lacking)
+    }
+
+    /// An answer is saved before its feedback is drawn.
+    fn saving(attempt: Attempt) -> Self {
+        let is_kept = save(&attempt);
+        Self { attempt, is_review: false, warning: (!is_kept).then_some(Problem::Unkept) }
+    }
+
+    fn after(
+        mut self,
+        practice: &'static Practice,
+        press: Press,
+        question: Option<&Question>,
+    ) -> Result<Self, Problem> {
+        if self.is_review {
+            self.attempt.round.press(press, question);
+            return Ok(self);
+        }
+        let quiz = &self.attempt.sheet.quiz;
+        if self.attempt.is_outdated(&saved(quiz)) {
+            return Ok(Self { warning: Some(Problem::MovedOn), ..Self::resume(practice, quiz)? });
+        }
+        self.attempt.after(practice, press, question).map(Self::saving).ok_or(Problem::Lacking)
+    }
+}
+
+#[component]
+pub fn QuizPage(&Props { practice, ref tab }: &Props) -> Html {
+    let lang = use_prefs().lang();
+    let state = use_state_eq(|| State::open(practice, tab.quiz.as_ref().ok_or(Problem::NotSet)?));
+    let content = match (*state).clone() {
+        Ok(shown) => {
+            html! { <AttemptView page={Props { practice, tab: tab.clone() }} state={shown} set={state.setter()} /> }
+        }
+        Err(problem) => html! { <div class="page">{ problem.notice(lang) }{ course_link(tab, "btn", lang) }</div> },
+    };
+    html! { <><h1 class="unseen">{ fill(QuizStrings::of(lang).title, &[practice.lesson.about.title.get(lang)]) }</h1>{ content }</> }
+}
+
+#[derive(PartialEq, Properties)]
+struct AttemptProps {
+    page: Props,
+    state: State,
+    set: UseStateSetter<Result<State, Problem>>,
+}
+
+#[component]
+fn AttemptView(AttemptProps { page, state, set }: &AttemptProps) -> Html {
+    let lang = use_prefs().lang();
+    let &Props { practice, ref tab } = page;
+    let round = &state.attempt.round;
+    let moment = round.turn().map(|turn| turn.moment);
+    let question = use_memo((moment, lang), |_| moment.map(|moment| Question::new(practice, moment, lang)));
+    let on_press = {
+        let (state, set, question) = (state.clone(), set.clone(), question.clone());
+        Callback::from(move |press| set.set(state.clone().after(practice, press, (*question).as_ref())))
+    };
+    use_keys_and_focus(round, &on_press, tab);
+    let Some((question, turn)) = (*question).as_ref().zip(round.turn()) else {
+        return result(page, state, &on_press, lang);
+    };
+    let banner = banner(page, state, lang);
+    QuestionView { question, turn, round, tab, banner, on_press: &on_press, strings: PracticeStrings::of(lang) }.draw()
+}
+
+fn course_link(tab: &super::Props, class: &'static str, lang: Lang) -> Option<Html> {
+    let href = format!("#/course?{}", tab.course.as_ref()?.query());
+    Some(html! { <a {class} {href}>{ QuizStrings::of(lang).to_course }</a> })
+}
+
+fn banner(page: &Props, state: &State, lang: Lang) -> Html {
+    let strings = QuizStrings::of(lang);
+    let number = state.attempt.sheet.attempt().to_string();
+    let words = match state.attempt.round.score().filter(|_| state.is_review) {
+        Some(score) => fill(strings.review, &[page.practice.lesson.about.title.get(lang), &number, &score.to_string()]),
+        None => fill(strings.attempt, &[&number]),
+    };
+    html! {
+        <>
+            <div class="practice__banner"><span>{ words }</span>{ course_link(&page.tab, "", lang) }</div>
+            { state.warning.map(|it| it.notice(lang)) }
+        </>
+    }
+}
+
+fn result(page: &Props, state: &State, on_press: &Callback<Press>, lang: Lang) -> Html {
+    let (strings, of_practice) = (QuizStrings::of(lang), PracticeStrings::of(lang));
+    let round = &state.attempt.round;
+    let verdict = match site_url::packed_course() {
+        _ if !state.attempt.is_passed() => strings.failed,
+        Some(_) => strings.passed_in_lms,
+        None => strings.passed,
+    };
+    let score = round.score().map(|it| fill(of_practice.score, &[&it.to_string(), &QUESTIONS.to_string()]));
+    html! {
+        <div class="page practice-summary">
+            { banner(page, state, lang) }
+            <h2 class="practice__title" tabindex="-1">{ score }</h2>
+            <p>{ progress(round) }</p>
+            if !state.is_review { <strong data-role="verdict">{ verdict }</strong> }
+            { missed_cases(page.practice, round, &page.tab, lang) }
+            <div class="practice__buttons">
+                { back_button(on_press, of_practice) }
+                if state.is_review || state.attempt.is_passed() {
+                    { course_link(&page.tab, "btn btn--primary practice__next", lang) }
+                } else {
+                    <button type="button" class="btn btn--primary practice__next" onclick={on_press.reform(|_| Press::Forward)}>{ strings.again }</button>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Tells a student whose course sets a quiz that the tab's round is not that quiz.
+pub fn reminder(tab: &super::Props, lang: Lang) -> Option<Html> {
+    let quiz = Quiz::in_course(tab.course.as_ref()?.query(), tab.lesson)?;
+    let href = LessonRoute { task: Some(quiz.task()), ..tab.route() }.hash();
+    let strings = QuizStrings::of(lang);
+    Some(
+        html! { <div class="practice__banner"><span>{ strings.ungraded }</span><a {href}>{ strings.to_quiz }</a></div> },
+    )
+}

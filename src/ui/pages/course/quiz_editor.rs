@@ -1,0 +1,65 @@
+//! A lesson's quiz in the course editor: whether the course sets it, and with which kinds of question.
+
+use super::lesson_editor::Choosing;
+use super::workload::QUIZ_MINUTES;
+use crate::homework::quiz::Quiz;
+use crate::i18n::fill;
+use crate::lessons::practice::pool_sizes;
+use crate::strings::QuizStrings;
+use crate::ui::model::route::{LessonRoute, PRACTICE};
+use crate::ui::pages::homework::quizzes::title;
+use crate::ui::site::map::minutes;
+use yew::prelude::*;
+
+/// `None` for a lesson without practice.
+pub fn chooser(lesson: &Choosing) -> Option<Html> {
+    let &Choosing { entry, syllabus, lang, .. } = lesson;
+    let (id, strings) = (entry.about.id, QuizStrings::of(lang));
+    let pools = pool_sizes(id);
+    let whole = Quiz::new(id, pools)?;
+    let quiz = syllabus.quiz_of(id);
+    let is_needed = quiz.is_some() && syllabus.stories.iter().any(|(of, names)| of == id && names.is_empty());
+    let toggle = match quiz {
+        Some(_) => lesson.changing(move |syllabus| syllabus.quizzes.retain(|it| it.lesson != id)),
+        None => setting(lesson, whole),
+    };
+    Some(html! {
+        <fieldset data-role="quiz">
+            <legend>{ title(id, lang) }</legend>
+            <label class="check">
+                <input type="checkbox" checked={quiz.is_some()} disabled={is_needed} onchange={toggle} data-role="set-quiz" />
+                <span>{ strings.set }{ " · " }{ minutes(QUIZ_MINUTES, lang) }</span>
+            </label>
+            if is_needed { <p class="field__help">{ strings.needed }</p> }
+            if let Some(quiz) = quiz.filter(|_| pools.len() > 1) {
+                <details>
+                    <summary>{ fill(strings.kinds, &[&quiz.pools.len().to_string(), &pools.len().to_string()]) }</summary>
+                    { for pools.iter().map(|pool| kind_box(lesson, quiz, *pool)) }
+                    if quiz.pools.len() == 1 { <p class="field__help">{ strings.kinds_note }</p> }
+                </details>
+            }
+        </fieldset>
+    })
+}
+
+fn setting(lesson: &Choosing, quiz: Quiz) -> Callback<Event> {
+    lesson.changing(move |syllabus| syllabus.set_quiz(quiz.clone()))
+}
+
+fn kind_box(lesson: &Choosing, quiz: &Quiz, (kind, size): (&'static str, u32)) -> Html {
+    let strings = QuizStrings::of(lesson.lang);
+    let set_size = quiz.pools.iter().find(|(id, _)| id == kind).map(|(_, size)| *size);
+    let others = quiz.pools.iter().filter(|(id, _)| id != kind).map(|(id, size)| (id.as_str(), *size));
+    let toggled = Quiz::new(&quiz.lesson, &Vec::from_iter(others.chain(set_size.is_none().then_some((kind, size)))));
+    let disabled = toggled.is_none();
+    let href = LessonRoute::start(&quiz.lesson).hash_with(&format!("{PRACTICE}={kind}"));
+    html! {
+        <div class="beside__choice">
+            <label class="check">
+                <input type="checkbox" checked={set_size.is_some()} {disabled} onchange={toggled.map(|it| setting(lesson, it))} data-kind={kind} />
+                <span><code>{ kind }</code>{ " · " }{ fill(strings.pool_size, &[&set_size.unwrap_or(size).to_string()]) }</span>
+            </label>
+            <a class="btn btn--link" {href} target="_blank" rel="noopener" aria-label={format!("{}: {kind}", strings.examples)}>{ strings.examples }</a>
+        </div>
+    }
+}
