@@ -1,12 +1,11 @@
 //! Practice questions, as the page and the command line ask them.
 
 use crate::i18n::{Lang, say};
-use crate::session::{RunReader, Session};
-use crate::sim::Random;
+use crate::session::{RecordHead, RunReader, Session};
+use crate::sim::{Input, Random};
 use practice::{Answer, Explanation, Form, KindInfo, Marked, Moment, Practice, Prompt};
 
 /// What [`RunReader::content`] returns.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub use engine::internal::words::Told;
 
 /// A stored moment, replayed and worded in one language.
@@ -71,6 +70,18 @@ impl Question {
             false => self.prompt.question.clone(),
         }
     }
+}
+
+/// What a node handled, such as "vote for me". `None` for a record that ran no handler.
+pub fn event_title(reader: RunReader, record: RecordHead, content: &Told<'_>, lang: Lang) -> Option<String> {
+    Some(match content {
+        Told::Delivered(..) => reader.label(record.id, lang)?.0.verb,
+        Told::Fired(_, timer) => say!(lang, "timer: {}", "到期：{}", timer.trim_end_matches(" timer")),
+        Told::Booted(_) if record.cause.is_some() => say!(lang, "you restart", "你重启了"),
+        Told::Booted(_) => say!(lang, "you start", "你启动了"),
+        Told::Input(Input::Request(..), _) => say!(lang, "a user's request", "用户的请求"),
+        _ => return None,
+    })
 }
 
 /// The name of a moment in the page's address, such as `vote.17`.

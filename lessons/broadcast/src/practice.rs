@@ -170,8 +170,8 @@ impl Kind for Deliver {
         if post.number <= count {
             let reason = say!(
                 lang,
-                "You have shown P{author}'s posts up to #{count}, so {name} is already in your chat. This is another copy, and no post is shown twice.",
-                "P{author} 的帖子你已经显示到第 {count} 号，所以 {name} 早已在聊天记录里。这次是重复收到，而同一个帖子不能显示两次。"
+                "You have shown P{author}'s posts up to #{count}, so {name} is already in your chat. This is another copy, and no post is shown twice. So there is no point in holding it, and it releases nothing.",
+                "P{author} 的帖子你已经显示到第 {count} 号，所以 {name} 早已在聊天记录里。这次是重复收到，而同一个帖子不能显示两次。所以不必暂存它，它也不会让暂存的帖子得以显示。"
             );
             return Explanation::new("copy", reason).outline(&["post"]).outline_value("shown", author.index());
         }

@@ -217,7 +217,8 @@ impl Kind for Running {
 
     fn truth(&self, outcome: &Outcome<'_, Heartbeat>, lang: Lang) -> String {
         let other = &self.other;
-        match self.down_since(outcome).map(|at| (outcome.world.now() - at).0.div_ceil(1_000)) {
+        match self.down_since(outcome).map(|at| (outcome.world.now() - at).as_ms()) {
+            Some(0) => say!(lang, "{other} has just crashed.", "{other} 刚刚崩溃。"),
             Some(ms) => say!(lang, "{other} crashed {ms} ms ago.", "{other} 已在 {ms} 毫秒前崩溃。"),
             None => say!(lang, "{other} is running.", "{other} 正在运行。"),
         }

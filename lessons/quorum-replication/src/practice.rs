@@ -1,9 +1,9 @@
 //! The question of the tab *Practice*, `quorum-replication/merge`: a server merges another's copy into its own.
 
 use crate::protocol::{self, Message, Quorums, Register};
-use crate::view::tint;
 use crate::{OPENING, QuorumReplicationLesson, words};
 use engine::i18n::{Lang, say};
+use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
@@ -47,8 +47,11 @@ impl Version {
         self.vector.iter().sum()
     }
 
-    fn values_field(&self, id: &str, lang: Lang) -> Field {
-        let chips = self.values.iter().map(|it| Value::chip(format!("x={}", words::value(*it)), tint(*it)));
+    fn values_field(&self, id: &str, tints: [Tint; SIBLINGS_MAX], lang: Lang) -> Field {
+        let chips = self.values.iter().zip(tints).map(|(value, tint)| match value {
+            Some(_) => Value::chip(format!("x={}", words::value(*value)), tint),
+            None => Value::chip(lang.pick("x deleted", "x 已删除"), Tint::NEUTRAL),
+        });
         Field::new(id, lang.pick("copy", "副本"), chips)
     }
 
@@ -94,15 +97,15 @@ impl Kind for Merge {
         let from = &self.from;
         let question = match self.has_tombstone() {
             true => lang.pick(
-                "× is the tombstone of a deletion. What do you do with the values?",
-                "× 是删除留下的墓碑。你如何处理这些值？",
+                "“x deleted” is a tombstone, marked × in messages. What do you do with the values?",
+                "“x 已删除”是墓碑，在消息中记作 ×。你如何处理这些值？",
             ),
             false => lang.pick("What do you do with the values?", "你如何处理这些值？"),
         };
         Prompt::new(say!(lang, "{from}'s copy of x arrives.", "{from} 发来了它的 x 副本。"), question)
-            .state(self.own.values_field("own-values", lang))
+            .state(self.own.values_field("own-values", [Tint(2), Tint(3)], lang))
             .state(self.own.vector_field("own", lang))
-            .event(self.arriving.values_field("arriving-values", lang))
+            .event(self.arriving.values_field("arriving-values", [Tint(1), Tint(7)], lang))
             .event(self.arriving.vector_field("arriving", lang))
             .option(REPLACE, say!(lang, "Replace yours with {from}'s", "用 {from} 的值替换自己的"))
             .option(IGNORE, say!(lang, "Keep yours, and ignore {from}'s", "保留自己的，忽略 {from} 的"))
@@ -126,7 +129,11 @@ impl Kind for Merge {
         let lead = |ahead: &Version, behind: &Version| {
             let index = ahead.ahead_at(behind)?;
             let (server, more, fewer) = (index + 1, ahead.vector[index], behind.vector[index]);
-            Some(say!(lang, "for S{server} ({more} > {fewer})", "在 S{server} 一项上领先（{more} > {fewer}）"))
+            Some(say!(
+                lang,
+                "for S{server} ({more}\u{a0}>\u{a0}{fewer})",
+                "在 S{server} 一项上领先（{more}\u{a0}>\u{a0}{fewer}）"
+            ))
         };
         let (case, reason) = match (lead(own, arriving), lead(arriving, own)) {
             (Some(yours), Some(theirs)) => (
@@ -141,16 +148,16 @@ impl Kind for Merge {
                 "newer",
                 say!(
                     lang,
-                    "The arriving vector is ahead {theirs}, and behind nowhere. So {from} knows every write that you know, and what you hold has been replaced. There is no conflict with your copy.",
-                    "收到的向量{theirs}，且没有一项落后。可见你知道的写入 {from} 都知道，你手里的值已被替换，两个副本并不冲突。"
+                    "The arriving vector is ahead {theirs}, and behind nowhere. So {from} knows every write that you know, and what you hold has been replaced. Only concurrent copies are both kept.",
+                    "收到的向量{theirs}，且没有一项落后。可见你知道的写入 {from} 都知道，你手里的值已被替换。只有并发的副本才都保留。"
                 ),
             ),
             (yours, None) => (
                 "older",
                 say!(
                     lang,
-                    "Your vector is ahead {}, and behind nowhere. So you know every write in {from}'s copy, and what it holds has been replaced. Arriving later does not make it newer.",
-                    "你的向量{}，且没有一项落后。可见 {from} 副本里的写入你都知道，其中的值已被替换。到得晚不等于版本新。",
+                    "Your vector is ahead {}, and behind nowhere. So you know every write in {from}'s copy, and what it holds has been replaced. Arriving later does not make it newer, and only concurrent copies are both kept.",
+                    "你的向量{}，且没有一项落后。可见 {from} 副本里的写入你都知道，其中的值已被替换。到得晚不等于版本新，只有并发的副本才都保留。",
                     yours.unwrap_or_default()
                 ),
             ),

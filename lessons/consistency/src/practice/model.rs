@@ -202,8 +202,8 @@ impl Kind for Model {
                 vec![read, newer],
                 say!(
                     lang,
-                    "{} misses the value of {}, which ended before it began. That is not linearizable. But it is sequential, since this order keeps each client's order and explains every read: {}.",
-                    "{}开始时，{}已经结束，它却漏掉了那个值，所以不可线性化。但这段历史是顺序一致的，因为下面的顺序既保持各客户端自己的顺序，又能解释每次读取：{}。",
+                    "{} misses the value of {}, which ended before it began. That is not linearizable. But it is sequential, since this order keeps each client's order and explains every read: {}. Causal and eventual are weaker.",
+                    "{}开始时，{}已经结束，它却漏掉了那个值，所以不可线性化。但这段历史是顺序一致的，因为下面的顺序既保持各客户端自己的顺序，又能解释每次读取：{}。因果一致和最终一致都更弱。",
                     name(read),
                     name(newer),
                     path(order)
@@ -214,8 +214,8 @@ impl Kind for Model {
                 vec![one.0, one.1, other.0, other.1],
                 say!(
                     lang,
-                    "A single order would need {} before {}, and {} before {}. With each client's own order and reads, that makes a cycle, so the history is not sequential. It is causal: no client misses a write that it made or had learned of.",
-                    "要排成一个顺序，{}须在 {}之前，{}须在 {}之前。再加上各客户端自己的顺序和读到的值，就形成了环，所以不满足顺序一致性。但没有客户端漏掉自己写过或已经得知的写入，因果一致仍然成立。",
+                    "A single order would need {} before {}, and {} before {}. With each client's own order and reads, that makes a cycle, so the history is neither sequential nor linearizable. It is causal, not just eventual: no client misses a write that it made or had learned of.",
+                    "要排成一个顺序，{}须在 {}之前，{}须在 {}之前。再加上各客户端自己的顺序和读到的值，就形成了环，所以不满足顺序一致性，更不可线性化。但没有客户端漏掉自己写过或已经得知的写入，比最终一致更强的因果一致仍然成立。",
                     name(one.0),
                     name(one.1),
                     name(other.0),

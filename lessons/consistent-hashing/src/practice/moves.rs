@@ -67,8 +67,8 @@ impl Kind for Moves {
         };
         let question = say!(
             lang,
-            "{scale} Each key has one copy. Which of these keys move to another node?",
-            "{scale}每个键只存一份。下列哪些键要迁移到别的节点？"
+            "{scale} Each key has one copy, and is looked up clockwise. Which of these keys move to another node?",
+            "{scale}每个键只存一份，按顺时针方向查找。下列哪些键要迁移到别的节点？"
         );
         let keys = self.keys.iter().map(|key| key.chip().captioned(key.position));
         let mut prompt = Prompt::new(situation, question)
@@ -110,16 +110,22 @@ impl Kind for Moves {
         let moved = || self.keys.iter().enumerate().filter(|(index, _)| answer.has(&index.to_string()));
         let keys = moved().map(|(_, key)| say!(lang, "{} at {}", "{}（位置 {}）", key.name, key.position));
         let keys = joined(keys, lang.pick(", ", "、"));
+        let staying = self.keys.iter().enumerate().filter(|(index, _)| !answer.has(&index.to_string()));
+        let staying = staying.map(|(_, key)| {
+            let next = self.ring.iter().find(|it| it.position > key.position).unwrap_or(&self.ring[0]);
+            say!(lang, "{} meets {} at {}", "{} 遇到 {}（位置 {}）", key.name, next.node, next.position)
+        });
+        let staying = joined(staying, lang.pick(", ", "，"));
         let reason = match self.joins {
             true => say!(
                 lang,
-                "A key belongs to the next point clockwise, so {node} takes over the ring {spans}. Only what lies there moves: {keys}. Every other key still meets the same point first.",
-                "键归顺时针方向的下一个点，所以 {node} 接管{spans} 的弧。只有其中的键需要迁移：{keys}。其余的键最先遇到的点没有变。"
+                "A key belongs to the next point clockwise, so {node} takes over the ring {spans}. Only what lies there moves: {keys}. The others stay: {staying}.",
+                "键归顺时针方向的下一个点，所以 {node} 接管{spans} 的弧。只有其中的键需要迁移：{keys}。其余的键最先遇到的点没有变：{staying}。"
             ),
             false => say!(
                 lang,
-                "A key belongs to the next point clockwise, so {node} owned the ring {spans}. Only what lies there moves on to the next node: {keys}. Every other key still meets the same point first.",
-                "键归顺时针方向的下一个点，所以 {node} 原先拥有{spans} 的弧。只有其中的键要迁往下一个节点：{keys}。其余的键最先遇到的点没有变。"
+                "A key belongs to the next point clockwise, so {node} owned the ring {spans}. Only what lies there moves on to the next node: {keys}. The others stay: {staying}.",
+                "键归顺时针方向的下一个点，所以 {node} 原先拥有{spans} 的弧。只有其中的键要迁往下一个节点：{keys}。其余的键最先遇到的点没有变：{staying}。"
             ),
         };
         let mut explanation = Explanation::new(case, reason);

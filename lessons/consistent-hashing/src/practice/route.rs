@@ -55,8 +55,11 @@ impl Kind for Route {
     fn prompt(&self, lang: Lang) -> Prompt {
         let (key, scale) = (&self.key.name, scale(lang));
         let situation = say!(lang, "A client wants to write {key}.", "客户端要写入 {key}。");
-        let question =
-            say!(lang, "{scale} Which nodes do you choose to store {key}?", "{scale}你选哪些节点来存放 {key}？");
+        let question = say!(
+            lang,
+            "{scale} Keys are looked up clockwise. You send the write to one node, which passes on any further copies. Which nodes end up storing {key}?",
+            "{scale}按顺时针方向查找。你只把写入发给一个节点，如需更多副本，由它转发。最终哪些节点会存放 {key}？"
+        );
         let points = self.ring.iter().map(|point| point.chip().captioned(point.position));
         Prompt::new(situation, question)
             .role(lang.pick("router", "路由器"))
@@ -94,27 +97,32 @@ impl Kind for Route {
                 "owner",
                 say!(
                     lang,
-                    "{way} That node is the owner, and stores the only copy. A point behind the key does not count, however near it is.",
-                    "{way}它就是归属节点，存放唯一的副本。逆时针方向的点离得再近也不算。"
+                    "{way} That node is the owner, and stores the only copy.",
+                    "{way}它就是归属节点，存放唯一的副本。"
                 ),
             ),
             _ if skips => (
                 "same-node",
                 say!(
                     lang,
-                    "{way} You skip a node's second point: the {replicas} copies must be on different nodes, so that one crash cannot take two.",
-                    "{way}同一节点的第二个点要跳过：{replicas} 个副本必须放在不同的节点上，以免一次崩溃就失去两个。"
+                    "{way} You skip a node's second point: the {replicas} copies must be on different nodes.",
+                    "{way}同一节点的第二个点要跳过：{replicas} 个副本必须放在不同的节点上。"
                 ),
             ),
             _ => (
                 "replicas",
                 say!(
                     lang,
-                    "{way} These nodes store the {replicas} copies. The first is the owner, whose copy counts as one of them.",
-                    "{way}{replicas} 个副本就放在这些节点上。第一个是归属节点，它的那一份也计算在内。"
+                    "{way} These nodes store the {replicas} copies, counting the owner's.",
+                    "{way}{replicas} 个副本就放在这些节点上，归属节点的那一份也计算在内。"
                 ),
             ),
         };
+        let reason = say!(
+            lang,
+            "{reason} The walk ends there, so further nodes get none. The point just behind the key comes last, however near it is.",
+            "{reason}查找到此为止，更远的节点没有副本。键逆时针一侧的点离得再近，也排在最后。"
+        );
         let case = if passes_zero && !skips { "past-zero" } else { case };
         let explanation = Explanation::new(case, reason).outline(&["position", "replicas"]);
         walk.iter().fold(explanation, |it, index| it.outline_value("ring", *index))

@@ -65,8 +65,8 @@ impl Kind for Anomaly {
 
     fn rule(lang: Lang) -> &'static str {
         lang.pick(
-            "A dirty read sees another's uncommitted write. An update is lost when a transaction overwrites a change made after its read. Read skew is reading values that were never current together. In write skew, two transactions write different accounts, and each has read the old value of the other's.",
-            "脏读是读到别人尚未提交的写入。丢失更新是事务覆盖了别人在它读取之后所做的修改。读偏斜是读到的几个值从未同时是最新的。写偏斜是两个事务写不同的账户，而各自都读了对方所写账户的旧值。",
+            "A dirty read sees another's uncommitted write. An update is lost when a transaction overwrites a change made after its read. Read skew is reading committed values that were never current together. In write skew, two transactions write different accounts, and each has read the old value of the account that the other writes.",
+            "脏读是读到别人尚未提交的写入。丢失更新是事务覆盖了别人在它读取之后所做的修改。读偏斜是读到的几个已提交的值从未同时是最新的。写偏斜是两个事务写不同的账户，而各自都读了对方所写账户的旧值。",
         )
     }
 
@@ -174,8 +174,8 @@ impl Anomaly {
                     vec![rows[0], rows[1], commit],
                     say!(
                         lang,
-                        "C{reader} reads {key}={read} at time {}, but C{writer} commits that write only at time {}. That is a dirty read, even though the commit follows: C{writer} could still have aborted.",
-                        "C{reader} 在时刻 {} 读到 {key}={read}，而 C{writer} 到时刻 {} 才提交这次写入。即使后来提交了，这也是脏读，因为当时 C{writer} 仍可能中止。",
+                        "C{reader} reads {key}={read} at time {}, but C{writer} commits that write only at time {}. That is a dirty read, even though the commit follows: C{writer} could still have aborted. No unseen change is overwritten, so no update is lost. Read skew and write skew are about committed values.",
+                        "C{reader} 在时刻 {} 读到 {key}={read}，而 C{writer} 到时刻 {} 才提交这次写入。即使后来提交了，这也是脏读，因为当时 C{writer} 仍可能中止。没有谁覆盖没见过的修改，所以没有丢失更新；读偏斜和写偏斜说的则是已提交的值。",
                         rows[0] + 1,
                         commit + 1
                     ),
@@ -191,8 +191,8 @@ impl Anomaly {
                     vec![rows[0], rows[1], last_put],
                     say!(
                         lang,
-                        "C{reader} reads {key}={read}, and C{writer} then commits {key}={written}. C{reader} overwrites that without having seen it, so C{writer}'s update is lost. Both write the same account, whereas write skew needs two.",
-                        "C{reader} 读到 {key}={read}，随后 C{writer} 提交了 {key}={written}。C{reader} 没见过这个值就把它覆盖了，于是 C{writer} 的更新丢失。双方写的是同一个账户，而写偏斜写的是不同的账户。"
+                        "C{reader} reads {key}={read}, and C{writer} then commits {key}={written}. C{reader} overwrites that without having seen it, so C{writer}'s update is lost. Both write the same account, whereas write skew needs two. Each reads from one committed state, so there is no dirty read or read skew.",
+                        "C{reader} 读到 {key}={read}，随后 C{writer} 提交了 {key}={written}。C{reader} 没见过这个值就把它覆盖了，于是 C{writer} 的更新丢失。双方写的是同一个账户，而写偏斜写的是不同的账户。各自读到的都是某一时刻已提交的状态，所以没有脏读或读偏斜。"
                     ),
                 )
             }
@@ -203,8 +203,8 @@ impl Anomaly {
                     vec![old.rows[0], commit_row(writer)?, rows[0]],
                     say!(
                         lang,
-                        "C{reader} reads {}={} before C{writer}'s commit, which changes both accounts, and {key}={read} after it. Both values were committed, so neither read is dirty. But they were never current together: that is read skew.",
-                        "C{writer} 的提交同时修改了两个账户，C{reader} 在它之前读到 {}={}，在它之后读到 {key}={read}。两个值都已提交，所以不是脏读；但它们从未同时是最新的，这就是读偏斜。",
+                        "C{reader} reads {}={} before C{writer}'s commit, which changes both accounts, and {key}={read} after it. Both values were committed, so neither read is dirty. But they were never current together: that is read skew. No update is lost by overwriting, and in write skew neither sees the other's write.",
+                        "C{writer} 的提交同时修改了两个账户，C{reader} 在它之前读到 {}={}，在它之后读到 {key}={read}。两个值都已提交，所以不是脏读；但它们从未同时是最新的，这就是读偏斜。没有更新因覆盖而丢失；若是写偏斜，双方都不会看到对方的写入。",
                         old.key,
                         old.read
                     ),
@@ -216,8 +216,8 @@ impl Anomaly {
                     [one.rows, other.rows].concat(),
                     say!(
                         lang,
-                        "C1 reads the old {0} and writes {1}, while C2 reads the old {1} and writes {0}. Run one after the other, the second would have seen the first's write. They write different accounts, so no update is lost: that is write skew.",
-                        "C1 读了 {0} 的旧值并写 {1}，C2 读了 {1} 的旧值并写 {0}。若逐个执行，后者必定能看到前者的写入。双方写的是不同的账户，没有更新丢失，这是写偏斜。",
+                        "C1 reads the old {0} and writes {1}, while C2 reads the old {1} and writes {0}. No serial order allows that: it is write skew. They write different accounts, so no update is lost. Each reads from one committed state, so there is no dirty read or read skew.",
+                        "C1 读了 {0} 的旧值并写 {1}，C2 读了 {1} 的旧值并写 {0}。逐个执行不可能如此，这是写偏斜。双方写的是不同的账户，没有更新丢失。各自读到的都是某一时刻已提交的状态，所以没有脏读或读偏斜。",
                         one.key,
                         other.key
                     ),
@@ -230,8 +230,8 @@ impl Anomaly {
                     missed.iter().chain(&seen).map(|it| it.rows[0]).collect(),
                     say!(
                         lang,
-                        "Every read returns a committed value. The reads and the final balances are the same as if all of C{first} had run before C{second}. So the history is serializable, although the transactions overlap.",
-                        "每次读到的都是已提交的值。读取结果和最终余额，都与先执行完 C{first}、再执行 C{second} 时相同。所以两个事务虽然交错，这段历史仍是可串行化的。"
+                        "Every read returns a committed value, so none is dirty. The reads and the final balances are the same as if all of C{first} had run before C{second}. With a lost update, read skew or write skew, no such serial order would exist.",
+                        "每次读到的都是已提交的值，所以没有脏读。读取结果和最终余额，都与先执行完 C{first}、再执行 C{second} 时相同。若有丢失更新、读偏斜或写偏斜，就不存在这样的串行顺序。"
                     ),
                 )
             }

@@ -167,8 +167,8 @@ impl Kind for Write {
         };
         let explanation = match (rivals.first(), &self.waiting) {
             (Some(_), Some(waiter)) if answer.has(DEADLOCK) => Explanation::new("cycle", say!(lang,
-                "{client} would have to wait for {0}'s lock on {account}, but {0} already waits for {client}'s lock on {1}. Neither could ever go on. You abort {client}, whose write closes the cycle.",
-                "{client} 得等待 {0} 在 {account} 上的锁，而 {0} 已经在等 {client} 在 {1} 上的锁，双方都将永远等下去。是 {client} 的写入使等待形成了环，所以中止它。",
+                "{client} would have to wait for {0}'s lock on {account}, but {0} already waits for {client}'s lock on {1}. Neither could ever go on. You abort {client}, whose write closes the cycle. {no_conflict}",
+                "{client} 得等待 {0} 在 {account} 上的锁，而 {0} 已经在等 {client} 在 {1} 上的锁，双方都将永远等下去。是 {client} 的写入使等待形成了环，所以中止它。{no_conflict}",
                 waiter.client, waiter.account)).outline(&["waiting"]),
             (Some(lock), _) if self.locks[*lock].is_shared => Explanation::new("shared-lock", say!(lang,
                 "A write needs an exclusive lock, which even a shared lock of another client blocks. So {client} waits for {holders}, and that closes no cycle. {no_conflict}",
@@ -177,15 +177,15 @@ impl Kind for Write {
                 "{holders} has the exclusive lock on {account}, so {client} waits. That is no deadlock, since {holders} is not waiting for {client}. {no_conflict}",
                 "{holders} 持有 {account} 的排他锁，所以 {client} 要等待。{holders} 并没有在等 {client}，因此不是死锁。{no_conflict}")),
             (None, _) if *written_in <= self.began_after => Explanation::new("free", say!(lang,
-                "No other client has a lock on {account}, so {client} has nobody to wait for. {no_conflict}",
-                "没有别的客户端持有 {account} 的锁，所以 {client} 不必等待。{no_conflict}")).outline(&["locks", "began", "version"]),
+                "No other client has a lock on {account}, so {client} has nobody to wait for, and cannot deadlock. {no_conflict}",
+                "没有别的客户端持有 {account} 的锁，所以 {client} 不必等待，也不会死锁。{no_conflict}")).outline(&["locks", "began", "version"]),
             (None, _) if self.level == Level::Snapshot => Explanation::new("newer-than-snapshot", say!(lang,
-                "Commit {written_in} changed {account} after {client} took its snapshot. With snapshot isolation, a write must not replace a version that it cannot see, even if the lock is free. Waiting would not help, since that version is committed.",
-                "{client} 取得快照之后，第 {written_in} 次提交修改了 {account}。快照隔离下，即使锁空着，写入也不能取代自己看不到的版本。那个版本已经提交，等待也无济于事。"))
+                "Commit {written_in} changed {account} after {client} took its snapshot. With snapshot isolation, a write must not replace a version that it cannot see, even if the lock is free. Waiting would not help, since that version is committed. Without a wait, there is no deadlock.",
+                "{client} 取得快照之后，第 {written_in} 次提交修改了 {account}。快照隔离下，即使锁空着，写入也不能取代自己看不到的版本。那个版本已经提交，等待也无济于事。没有等待，也就没有死锁。"))
                 .outline(&["level", "began", "version"]),
             (None, _) => Explanation::new("newer-without-snapshot", say!(lang,
-                "Commit {written_in} changed {account} after {client} began, but only snapshot isolation calls that a conflict. At this level the locks alone decide, and no other client has one on {account}.",
-                "{client} 开始之后，第 {written_in} 次提交修改了 {account}，但只有快照隔离才把这算作冲突。当前级别只看锁，而没有别的客户端持有 {account} 的锁。"))
+                "Commit {written_in} changed {account} after {client} began, but only snapshot isolation calls that a conflict. At this level the locks alone decide, and no other client has one on {account}. So there is no wait, and no deadlock.",
+                "{client} 开始之后，第 {written_in} 次提交修改了 {account}，但只有快照隔离才把这算作冲突。当前级别只看锁，而没有别的客户端持有 {account} 的锁，所以不必等待，也不会死锁。"))
                 .outline(&["level", "locks"]),
         };
         rivals.into_iter().fold(explanation, |so_far, it| so_far.outline_value("locks", it))

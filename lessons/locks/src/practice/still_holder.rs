@@ -106,8 +106,8 @@ impl Kind for StillHolder {
         };
         let question = say!(
             lang,
-            "All clocks run at the same rate, and the lock service K never ends a lease early. It granted you the lock with token {}. {claim}",
-            "所有时钟快慢一致，锁服务 K 从不提前收回租约。它曾把锁和令牌 {} 授予你。{claim}",
+            "All clocks run at the same rate. The storage checks only tokens, and the lock service K never ends a lease early. It granted you the lock with token {}. {claim}",
+            "所有时钟快慢一致，存储只检查令牌，锁服务 K 从不提前收回租约。它曾把锁和令牌 {} 授予你。{claim}",
             self.token
         );
         let age = say!(lang, "sent {} ago", "{}前发出", seconds(self.age_ms, lang));

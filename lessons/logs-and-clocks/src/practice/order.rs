@@ -55,8 +55,8 @@ impl Event {
             place,
             say!(
                 lang,
-                "{} ({} > {})",
-                "{} 位更大（{} > {}）",
+                "{} ({}\u{a0}>\u{a0}{})",
+                "{} 位更大（{}\u{a0}>\u{a0}{}）",
                 bank_name(place),
                 self.vector[place],
                 other.vector[place]
@@ -101,14 +101,17 @@ impl Kind for Pair {
             "每一行是一个事件的向量和 Lamport 时间。X 和 Y 是什么关系？",
         );
         let banks = (0..self.x.vector.len()).map(bank_name);
-        Prompt::new(lang.pick("Two banks have logged the events X and Y.", "两家银行分别记下了事件 X 和 Y。"), question)
-            .headings([say!(lang, "event", "事件")].into_iter().chain(banks).chain(["Lamport".to_owned()]))
-            .state(self.x.row("X"))
-            .state(self.y.row("Y"))
-            .option(BEFORE, lang.pick("X happened before Y", "X 先行发生于 Y"))
-            .option(AFTER, lang.pick("Y happened before X", "Y 先行发生于 X"))
-            .option(CONCURRENT, lang.pick("They are concurrent", "X 和 Y 是并发的"))
-            .ordered()
+        Prompt::new(
+            lang.pick("Two of the banks have logged the events X and Y.", "其中两家银行分别记下了事件 X 和 Y。"),
+            question,
+        )
+        .headings([say!(lang, "event", "事件")].into_iter().chain(banks).chain(["Lamport".to_owned()]))
+        .state(self.x.row("X"))
+        .state(self.y.row("Y"))
+        .option(BEFORE, lang.pick("X happened before Y", "X 先行发生于 Y"))
+        .option(AFTER, lang.pick("Y happened before X", "Y 先行发生于 X"))
+        .option(CONCURRENT, lang.pick("They are concurrent", "X 和 Y 是并发的"))
+        .ordered()
     }
 
     fn answer(&self, outcome: &Outcome<'_, Clocks>) -> Option<Answer> {
@@ -123,8 +126,8 @@ impl Kind for Pair {
         let in_order = |case: &'static str, earlier: &str, later: &str| {
             let reason = say!(
                 lang,
-                "In every place, {later}'s count is at least as large as {earlier}'s. So {later} knows of all the events that {earlier} counts, including {earlier} itself: {earlier} happened before {later}. To be concurrent, each would have to be larger somewhere.",
-                "{later} 的向量每一位都不小于 {earlier} 的，可见 {earlier} 计入的事件（包括它本身）{later} 都知道，所以 {earlier} 先行发生于 {later}。只有各有更大的位时，两者才是并发的。"
+                "In every place, {later}'s count is at least as large as {earlier}'s. So {later} knows of all the events that {earlier} counts, including {earlier} itself: {earlier} happened before {later}, not after it. To be concurrent, each would have to be larger somewhere.",
+                "{later} 的向量每一位都不小于 {earlier} 的，可见 {earlier} 计入的事件（包括它本身）{later} 都知道，所以 {earlier} 先行发生于 {later}，而不是相反。只有各有更大的位时，两者才是并发的。"
             );
             (0..x.vector.len()).fold(Explanation::new(case, reason), |so_far, place| so_far.outline_value(later, place))
         };
@@ -133,12 +136,15 @@ impl Kind for Pair {
         let apart = x.lamport_time.abs_diff(y.lamport_time);
         let remark = match apart {
             0 => lang.pick("Their equal Lamport times show this too.", "两者的 Lamport 时间相同，也说明了这一点。"),
-            _ => lang.pick("A smaller Lamport time does not prove an order.", "Lamport 时间较小，并不能证明先行发生。"),
+            _ => lang.pick(
+                "They are concurrent: Lamport times prove no order in either direction.",
+                "两者是并发的：Lamport 时间无论大小，都不能证明先行发生。",
+            ),
         };
         let reason = say!(
             lang,
-            "X has the larger count for {x_lead}, and Y for {y_lead}. Each knows of an event that the other does not, so neither happened before the other. {remark}",
-            "X 在 {x_lead}，Y 在 {y_lead}。双方都知道对方不知道的事件，所以谁也不先行发生于谁。{remark}"
+            "X has the larger count for {x_lead}, so X did not happen before Y. Y has it for {y_lead}, so Y did not happen before X. {remark}",
+            "X 在 {x_lead}，所以 X 不先行发生于 Y；Y 在 {y_lead}，所以 Y 也不先行发生于 X。{remark}"
         );
         let case = if apart >= FAR_APART { "far-apart" } else { "each-larger" };
         Explanation::new(case, reason).outline_value("X", x_place).outline_value("Y", y_place)

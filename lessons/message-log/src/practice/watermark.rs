@@ -67,9 +67,17 @@ impl Kind for Watermark {
 
     fn prompt(&self, lang: Lang) -> Prompt {
         let question = lang.pick(
-            "Its log agrees with yours as far as it goes. Offsets count from 1, and the watermark is the last one that consumers may read. What is your watermark after this fetch?",
-            "它已有的记录都与你的一致。偏移量从 1 开始，水位线是消费者可以读取的最后一个偏移量。处理这次拉取之后，你的水位线是多少？",
+            "The sender's log agrees with yours as far as it goes. Offsets count from 1, and the watermark is the last one that consumers may read; what they could read stays readable. What is your watermark after this fetch?",
+            "这次拉取方已有的记录都与你的一致。偏移量从 1 开始，水位线是消费者可以读取的最后一个偏移量，可读的记录不会再变成不可读。处理这次拉取之后，你的水位线是多少？",
         );
+        let question = match self.watermark > 0 && self.sender.copied.min(self.other.copied) == 0 {
+            true => say!(
+                lang,
+                "A new or restarted leader counts a follower's end as 0 until it fetches. {question}",
+                "领导者刚上任或重启后，在跟随者来拉取之前把它的日志末尾记作 0。{question}"
+            ),
+            false => question.to_owned(),
+        };
         let copied = [&self.sender, &self.other].map(|it| Value::words(it.copied).captioned(&it.name));
         Prompt::new(say!(lang, "{} fetches from you.", "{} 向你拉取记录。", self.sender.name), question)
             .role(lang.pick("leader", "领导者"))

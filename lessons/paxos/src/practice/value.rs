@@ -31,8 +31,8 @@ impl Kind for Proposal {
 
     fn rule(lang: Lang) -> &'static str {
         lang.pick(
-            "Once a majority has promised, propose the value of the reported vote with the highest ballot. Use your own value only if no vote was reported.",
-            "承诺过半后，在所报告的投票中找出编号最高的一票，沿用它的值。没有报告任何投票，才用自己的值。",
+            "Once a majority has promised, propose the value of the reported vote with the highest ballot. Use your own value only if no vote was reported. Never propose any other value.",
+            "承诺过半后，在所报告的投票中找出编号最高的一票，沿用它的值。没有报告任何投票，才用自己的值。除此之外的值都不能提出。",
         )
     }
 
@@ -93,8 +93,8 @@ impl Kind for Proposal {
         let Some((GivenVote { ballot, value }, sender)) = reports.max_by_key(|(vote, _)| vote.ballot) else {
             let reason = say!(
                 lang,
-                "Nobody in this majority had accepted anything, so no lower ballot has chosen a value, or ever will. You are free to propose your own value {own}.",
-                "这个多数派中谁都没有接受过值，所以更低的编号没有选定任何值，今后也不会。你可以提出自己的值 {own}。"
+                "Nobody in this majority had accepted anything, so no lower ballot has chosen a value, or ever will. With no other value to adopt, you propose your own value {own}.",
+                "这个多数派中谁都没有接受过值，所以更低的编号没有选定任何值，今后也不会。没有别的值需要沿用，你就提出自己的值 {own}。"
             );
             return Explanation::new("no-value", reason).outline(&["own"]);
         };

@@ -175,6 +175,7 @@ impl Append {
                     "{fits}它没有带来新条目，也没有涉及索引 {index} 及其后的内容。只有冲突才会导致删除，否则迟到的消息就可能抹掉你已确认的条目。"
                 );
                 Explanation::new("nothing-new", reason)
+                    .outline_value("log", previous - 1)
                     .outline_value("log", index - 1)
                     .outline(&["previous", "entries"])
             }

@@ -117,8 +117,8 @@ impl Kind for Commit {
                 "minority",
                 say!(
                     lang,
-                    "{count}. That is no majority, so your commit index stays at {before}.",
-                    "{count}，没有过半，所以提交位置仍是 {before}。"
+                    "{count}. That is no majority, and no later entry has more copies. So your commit index stays at {before}.",
+                    "{count}，没有过半，其后条目的副本也不会更多，所以提交位置仍是 {before}。"
                 ),
             ),
             Some(_) if answer.number() as usize == before => (

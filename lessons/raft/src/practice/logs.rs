@@ -52,10 +52,15 @@ impl Logs {
             "All five servers run and can reach each other. No more entries are copied before the election. {question}",
             "五台服务器都在运行且彼此连通，选举之前不再复制任何条目。{question}"
         );
+        let term = self.logs.iter().flatten().next().copied().unwrap_or(1);
         let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0);
         let mut prompt = Prompt::new(lang.pick("A new election is due.", "即将开始新一轮选举。"), question)
             .headings([say!(lang, "index", "索引")].into_iter().chain((1..=longest).map(|it| it.to_string())))
-            .event(Field::words("key", "t2", lang.pick("means an entry of term 2", "表示任期 2 的条目")));
+            .event(Field::words(
+                "key",
+                &format!("t{term}"),
+                say!(lang, "means an entry of term {term}", "表示任期 {term} 的条目"),
+            ));
         for (server, log) in self.logs.iter().enumerate() {
             let row = Field::new(&name(server), &name(server), log.iter().copied().map(entry_value));
             prompt = prompt.state(row.or(lang.pick("empty", "空")));
@@ -134,7 +139,7 @@ impl Kind for Electable {
         };
         let reason = say!(
             lang,
-            "By last term and then by length, the logs rank {}. A candidate needs three votes: its own, and two from servers that are not ahead of it. These can get them: {}. {remark}",
+            "By last term and then by length, the logs rank {}. A candidate needs three votes: its own, and two from servers that are not ahead of it. That is possible for {}. {remark}",
             "先比末条任期、再比长度，日志从新到旧是 {}。候选人需要三票：自己一票，另两票来自日志不比它新的服务器。能凑够的是 {}。{remark}",
             self.0.ranking(),
             self.0.winner_names(lang)
@@ -193,16 +198,16 @@ impl Kind for Kept {
         let risk = next.zip(lacking).map(|(term, winner)| {
             say!(
                 lang,
-                " The entry t{term} at index {} is on {} of the five servers, and {winner} could win without it.",
-                "索引 {} 处的条目 t{term} 存在于五台中的 {} 台上，而没有它的 {winner} 也可能当选。",
+                " The entry t{term} at index {} is on {} of the five servers, and {winner} could win without it. So no entry from there on is safe.",
+                "索引 {} 处的条目 t{term} 存在于五台中的 {} 台上，而没有它的 {winner} 也可能当选，所以从这里起的条目都不安全。",
                 count + 1,
                 copies(term)
             )
         });
         let reason = say!(
             lang,
-            "By last term and then by length, the logs rank {}. So these could get three votes: {}. {shared}{}",
-            "先比末条任期、再比长度，日志从新到旧是 {}，所以能得到三票的是 {}。{shared}{}",
+            "By last term and then by length, the logs rank {}. So any of {} could win. {shared}{}",
+            "先比末条任期、再比长度，日志从新到旧是 {}，所以 {} 都可能当选。{shared}{}",
             self.0.ranking(),
             self.0.winner_names(lang),
             risk.unwrap_or_default()

@@ -72,7 +72,10 @@ impl Kind for Vote {
         let last = [Value::words(say!(lang, "index {last_index}", "索引 {last_index}")), term_value(*last_term, lang)];
         Prompt::new(
             say!(lang, "{from} asks for your vote.", "{from} 请求你投票。"),
-            lang.pick("What do you do?", "你怎么做？"),
+            lang.pick(
+                "This is basic Raft (the paper's Figure 2), without pre-vote or leader stickiness. What do you do?",
+                "这是基本的 Raft（论文图 2），没有预投票，也不因领导者仍在而拒绝投票。你怎么做？",
+            ),
         )
         .role(self.role.name(lang))
         .state(term_field("term", self.term, lang))

@@ -53,8 +53,8 @@ impl Kind for Charged {
 
     fn rule(lang: Lang) -> &'static str {
         lang.pick(
-            "A receipt proves that the payment was charged. A refusal proves only that this attempt charged nothing. Silence proves nothing, since the request or its reply may be lost. However many attempts arrive, one key is charged at most once.",
-            "收据证明已经扣款；拒绝只证明这一次尝试没有扣款；没有回复则什么也证明不了，因为丢失的可能是请求，也可能是回复。无论多少次尝试到达，同一个键最多扣款一次。",
+            "A receipt proves that the payment was charged. A refusal proves that this attempt arrived and charged nothing, but says nothing of the others. Silence proves nothing, since the request or its reply may be lost. However many attempts arrive, one key is charged at most once.",
+            "收据证明已经扣款；拒绝证明这一次尝试已到达且没有扣款，但与其他尝试无关；没有回复则什么也证明不了，因为丢失的可能是请求，也可能是回复。无论多少次尝试到达，同一个键最多扣款一次。",
         )
     }
 
@@ -86,7 +86,7 @@ impl Kind for Charged {
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
-        let attempt = self.attempt;
+        let Self { key, attempt, .. } = *self;
         let situation = match self.replies[attempt - 1] {
             Heard::Nothing => {
                 say!(lang, "Attempt {attempt} of a payment times out.", "一笔付款的第 {attempt} 次尝试超时了。")
@@ -111,8 +111,8 @@ impl Kind for Charged {
         };
         let question = say!(
             lang,
-            "All attempts carry the same key, and no key expires. Messages can be lost or late, but not duplicated. {claim}",
-            "每次尝试都带着同一个键，键不会过期。消息可能丢失或迟到，但不会被复制。{claim}"
+            "This payment is your request {key}. All its attempts carry key {key}, which never expires. Replies that are not on your card concern other payments. Messages can be lost or late, but not duplicated. {claim}",
+            "这笔付款是你的请求 {key}，每次尝试都带着键 {key}，键不会过期。不在你卡片上的回复属于别的付款。消息可能丢失或迟到，但不会被复制。{claim}"
         );
         let mut prompt =
             Prompt::new(situation, question).role(lang.pick("client", "客户端")).state(key_field(self.key, lang));
@@ -212,16 +212,25 @@ impl Kind for Charged {
     }
 
     fn truth(&self, outcome: &Outcome<'_, Retry>, lang: Lang) -> String {
-        let payment = Key { client: outcome.me, sequence: self.key };
+        let key = self.key;
+        let payment = Key { client: outcome.me, sequence: key };
         match self.claim {
             Claim::FirstArrived if has_first_arrived(outcome.trace, payment) => {
-                say!(lang, "Attempt 1 has reached the service.", "第 1 次尝试已到达服务。")
+                say!(
+                    lang,
+                    "Attempt 1 of request {key} has reached the service.",
+                    "请求 {key} 的第 1 次尝试已到达服务。"
+                )
             }
-            Claim::FirstArrived => say!(lang, "Attempt 1 has not reached the service.", "第 1 次尝试没有到达服务。"),
+            Claim::FirstArrived => say!(
+                lang,
+                "Attempt 1 of request {key} has not reached the service.",
+                "请求 {key} 的第 1 次尝试没有到达服务。"
+            ),
             _ if charges(outcome.trace, payment) == 0 => {
-                say!(lang, "The service has not charged this payment.", "服务没有为这笔付款扣款。")
+                say!(lang, "The service has not charged for request {key}.", "服务没有为请求 {key} 扣款。")
             }
-            _ => say!(lang, "The service has charged this payment once.", "服务已为这笔付款扣款一次。"),
+            _ => say!(lang, "The service has charged for request {key} once.", "服务已为请求 {key} 扣款一次。"),
         }
     }
 }

@@ -79,8 +79,8 @@ impl Kind for Client {
             false => say!(lang, "Attempt {attempt} of a payment times out.", "一笔付款的第 {attempt} 次尝试超时了。"),
         };
         let question = lang.pick(
-            "Your waits double, without jitter. This failure will take one token, and a retry needs more than 5 to remain. What do you do?",
-            "等待时间逐次加倍，没有抖动。这次失败将扣掉一个令牌，剩余多于 5 个才能重试。你怎么做？",
+            "A request keeps its number through all its attempts. Your waits double, without jitter. This failure will take one token, and a retry needs more than 5 to remain. What do you do?",
+            "一个请求无论尝试几次，编号都不变。等待时间逐次加倍，没有抖动。这次失败将扣掉一个令牌，剩余多于 5 个才能重试。你怎么做？",
         );
         let attempts = say!(lang, "{attempt} of {attempts_max}", "{attempt} 次，最多 {attempts_max} 次");
         let budget = say!(lang, "{} tokens", "{} 个令牌", tokens(self.tokens_milli));

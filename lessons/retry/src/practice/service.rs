@@ -59,10 +59,13 @@ impl Kind for Service {
     fn prompt(&self, lang: Lang) -> Prompt {
         let situation = match self.is_from_backup {
             true => lang.pick(
-                "You are working on a payment that the backup has passed on.",
-                "你正在处理备用节点转交的一笔付款。",
+                "One of your workers now gets to a payment that the backup has passed on.",
+                "你的一个工作线程现在处理到备用节点转交的一笔付款。",
             ),
-            false => lang.pick("You are working on a payment from the client.", "你正在处理客户端发来的一笔付款。"),
+            false => lang.pick(
+                "One of your workers now gets to a payment from the client.",
+                "你的一个工作线程现在处理到客户端发来的一笔付款。",
+            ),
         };
         let chip = |it: &Stored| key_value(it.key, lang).captioned(say!(lang, "receipt {}", "收据 {}", it.receipt));
         Prompt::new(situation, lang.pick("No key has expired. What do you do?", "没有任何键过期。你怎么做？"))

@@ -95,10 +95,18 @@ impl Kind for Committed {
                 say!(lang, "T asks you to prepare, and your vote is just leaving.", "T 请你准备，你的投票正要发出。")
             }
             Event::Commit(from) => {
-                say!(lang, "You voted yes, and {from} now says “commit”.", "你投了同意票，现在 {from} 发来“提交”。")
+                say!(
+                    lang,
+                    "You voted yes. {from} reports the outcome: “commit”.",
+                    "你投了同意票，现在 {from} 告知结果：“提交”。"
+                )
             }
             Event::Abort(from) => {
-                say!(lang, "You voted yes, and {from} now says “abort”.", "你投了同意票，现在 {from} 发来“中止”。")
+                say!(
+                    lang,
+                    "You voted yes. {from} reports the outcome: “abort”.",
+                    "你投了同意票，现在 {from} 告知结果：“中止”。"
+                )
             }
             Event::Timeout => {
                 say!(lang, "You voted yes, and the decision is overdue.", "你投了同意票，却迟迟没有收到决定。")
@@ -109,10 +117,18 @@ impl Kind for Committed {
             Claim::VotedYes => say!(lang, "Has {subject} voted yes?", "{subject} 投过同意票吗？"),
             Claim::Booked => say!(lang, "Has {subject} booked its part by now?", "{subject} 此刻已经记账了吗？"),
         };
+        let source = match &self.event {
+            Event::Commit(from) | Event::Abort(from) if self.banks.contains(from) => say!(
+                lang,
+                " {from}'s message answers your query, and is not its vote.",
+                "{from} 的消息是在答复你的询问，不是它的投票。"
+            ),
+            _ => String::new(),
+        };
         let question = say!(
             lang,
-            "T coordinates this transfer with two-phase commit. A bank books its part as soon as it learns of a commit. {claim}",
-            "T 用两阶段提交协调这笔转账，银行一得知提交就记账。{claim}"
+            "T coordinates this transfer with two-phase commit. A bank books its part as soon as it learns of a commit.{source} {claim}",
+            "T 用两阶段提交协调这笔转账，银行一得知提交就记账。{source}{claim}"
         );
         Prompt::new(situation, question)
             .role(lang.pick("bank", "银行"))

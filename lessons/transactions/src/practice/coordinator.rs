@@ -71,8 +71,8 @@ impl Kind for Coordinator {
             Event::Timeout => say!(lang, "The time for the banks' replies is up.", "等待银行答复已超时。"),
         };
         let question = lang.pick(
-            "You run two-phase commit, and ask for the votes only once. What do you do now?",
-            "你执行两阶段提交，且只征集一次投票。现在你怎么做？",
+            "You run two-phase commit. You ask for the votes only once, decide as early as you can, and tell every bank. What do you do now?",
+            "你执行两阶段提交：只征集一次投票，尽早做出决定，并通知每家银行。现在你怎么做？",
         );
         let label = match self.record {
             Some(_) => lang.pick("acknowledged by", "已确认"),
@@ -107,8 +107,8 @@ impl Kind for Coordinator {
                 "all-yes",
                 say!(
                     lang,
-                    "With {from}, every bank has voted yes, so there is nothing left to wait for. You write the commit to your log, and then send it.",
-                    "加上 {from}，所有银行都已同意，无需再等。你先把提交写入日志，再发给各银行。"
+                    "With {from}, every bank has voted yes, so there is nothing left to wait for, and no reason to abort. You write the commit to your log, and then send it.",
+                    "加上 {from}，所有银行都已同意，无需再等，也没有理由中止。你先把提交写入日志，再发给各银行。"
                 ),
             ),
             Event::Yes(from) if self.replied.contains(from) => (
@@ -147,8 +147,8 @@ impl Kind for Coordinator {
                 "ack-overdue",
                 say!(
                     lang,
-                    "The commit in your log is final, so a timeout can no longer abort the transfer. You send it again to {missing}, which may never have received it.",
-                    "日志里的提交不可更改，超时也不能再中止这笔转账。{missing} 可能没有收到决定，所以你重发提交。"
+                    "The commit in your log is final, so a timeout can no longer abort the transfer. You send it again to {missing}, which may never have received it: just waiting could leave accounts locked.",
+                    "日志里的提交不可更改，超时也不能再中止这笔转账。{missing} 可能没有收到决定，只是等待可能让账户一直锁着，所以你重发提交。"
                 ),
             ),
         };

@@ -66,8 +66,8 @@ impl Kind for Recover {
         };
         let question = say!(
             lang,
-            "This is two-phase commit with presumed abort. Your log keeps the latest record of each transaction. What do you do about transaction #{tx}?",
-            "协议是采用假定中止的两阶段提交，日志保留每个事务的最新记录。你如何处理事务 #{tx}？"
+            "This is two-phase commit with presumed abort. Your log keeps the latest record of each transaction; a promise means prepared. What do you do about transaction #{tx}?",
+            "协议是采用假定中止的两阶段提交，日志保留每个事务的最新记录，“承诺”即已准备。你如何处理事务 #{tx}？"
         );
         let records = self.log.iter().map(|(tx, record)| record_value(*record, lang).captioned(format!("#{tx}")));
         let mut prompt = Prompt::new(situation, question)
@@ -146,7 +146,8 @@ impl Kind for Recover {
         let explanation = Explanation::new(case, reason);
         match place {
             Some(place) => explanation.outline_value("log", place),
-            None => explanation.outline(&["log", "transaction"]),
+            None if self.log.is_empty() => explanation.outline(&["log", "transaction"]),
+            None => explanation.outline(&["transaction"]),
         }
     }
 }

@@ -83,8 +83,8 @@ impl Kind for General {
         let commander = &self.commander.from;
         let question = say!(
             lang,
-            "You are loyal and follow OM(1), with one round of relaying. {commander} is the commander, and the default order is retreat. What do you decide?",
-            "你是忠诚的，执行 OM(1)，即只转告一轮。{commander} 是司令官，默认命令是撤退。你如何决定？"
+            "You are loyal and follow OM(1), with one round of relaying. {commander} is the commander, and the default order is retreat. Only the reports on the cards count: any others are from earlier battles. What do you decide?",
+            "你是忠诚的，执行 OM(1)，即只转告一轮。{commander} 是司令官，默认命令是撤退。只有卡片上的转告才算数，其余的属于之前的战斗。你如何决定？"
         );
         let prompt = match &self.arriving {
             Some(report) => {

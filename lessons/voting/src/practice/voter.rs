@@ -1,16 +1,18 @@
 //! `voting/voter`: a voter handles a module's answer, or its deadline.
 
 use crate::Mode;
-use crate::majority::plates::tint;
 use crate::protocol::Voting;
 use crate::protocol::majority::{Majority, Message, Node, Note};
 use engine::i18n::{Lang, say};
+use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
 const OUTPUT: &str = "output";
 const WAIT: &str = "wait";
 const GIVE_UP: &str = "give-up";
+/// A colour for each different value. The stage gives all wrong values the same one.
+const TINTS: [Tint; 5] = [Tint(2), Tint(1), Tint(3), Tint(7), Tint::NEUTRAL];
 
 #[derive(Serialize)]
 pub struct Voter {
@@ -70,7 +72,7 @@ impl Kind for Voter {
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
-        let chip = |vote: &Vote| Value::chip(vote.value, tint(vote.value));
+        let chip = |vote: &Vote| Value::chip(vote.value, self.tint(vote.value));
         let question = lang.pick(
             "You take a majority vote, and decide as early as you can. What do you do now?",
             "你按多数表决，并且尽早得出结果。现在你怎么做？",
@@ -158,6 +160,11 @@ impl Kind for Voter {
 }
 
 impl Voter {
+    fn tint(&self, value: u32) -> Tint {
+        let place = self.counted.iter().take_while(|it| it.value != value).count();
+        TINTS[place % TINTS.len()]
+    }
+
     fn needed(&self) -> usize {
         usize::from(self.modules / 2 + 1)
     }

@@ -64,11 +64,10 @@ impl QuestionView<'_> {
                     <div class={classes!("practice__options", are_short.then_some("practice__options--short"))} role="group" aria-labelledby="practice-task">
                         { for options.iter().enumerate().map(|(index, option)| self.option(index, option)) }
                     </div>
-                    if is_answered {
-                        { self.feedback() }
-                    } else {
-                        <details><summary>{ strings.show_rule }</summary><p>{ (question.kind().rule)(question.lang) }</p></details>
-                    }
+                    if is_answered { { self.feedback() } }
+                    <details open={self.turn.is_right == Some(false) && twins.is_empty()}>
+                        <summary>{ strings.show_rule }</summary><p>{ (question.kind().rule)(question.lang) }</p>
+                    </details>
                 </div>
                 if !twins.is_empty() { <section class="practice__twins" aria-label={strings.both_runs} tabindex="0">{ markup(twins) }</section> }
                 if is_answered || question.prompt.is_choose_all { { self.buttons() } }

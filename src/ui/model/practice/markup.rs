@@ -44,21 +44,19 @@ pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String 
         "" => "<td></td>".to_owned(),
         _ => format!("<th scope=\"{scope}\">{}</th>", html_escape::encode_text(words)),
     };
+    let width = |field: &Field| field.values.iter().map(|it| usize::from(it.columns)).sum::<usize>();
+    let width_max = rows.iter().map(width).max().unwrap_or(0);
     let row = |field: &Field| {
         let cell = |(index, it): (usize, &Value)| {
             format!("<td colspan=\"{}\">{}</td>", it.columns, value(field, index, deciding))
         };
-        element(
-            "tr",
-            "",
-            &(heading("row", &field.label) + &String::from_iter(field.values.iter().enumerate().map(cell))),
-        )
+        let cells = String::from_iter(field.values.iter().enumerate().map(cell));
+        element("tr", "", &(heading("row", &field.label) + &cells + &"<td></td>".repeat(width_max - width(field))))
     };
     let head = element("tr", "", &String::from_iter(headings.iter().map(|it| heading("col", it))));
     // Columns of equal width keep visible which values overlap.
     let has_spans = rows.iter().flat_map(|it| &it.values).any(|it| it.columns > 1);
-    let width = |field: &Field| field.values.iter().map(|it| usize::from(it.columns)).sum();
-    let columns = "<col>".repeat(1 + rows.iter().map(width).max().unwrap_or(0));
+    let columns = "<col>".repeat(1 + width_max);
     let class = if has_spans { "given given--spans" } else { "given" };
     element("table", class, &(columns + &head + &String::from_iter(rows.iter().map(row))))
 }

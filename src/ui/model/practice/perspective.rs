@@ -1,10 +1,10 @@
 //! What one node has seen of a run since it last started: the events that it handled, and the messages that it sent.
 
 use crate::i18n::{Lang, say};
-use crate::questions::Told;
+use crate::questions::{Told, event_title};
 use crate::scene::{Capsule, Tint};
 use crate::session::{RecordHead, RunReader, Session};
-use crate::sim::{Input, Micros, NodeId, RecordId};
+use crate::sim::{Micros, NodeId, RecordId};
 use kit::{add_once, joined};
 
 /// How far back it is read.
@@ -76,8 +76,8 @@ impl<'a> Perspective<'a> {
     }
 
     fn event(&self, record: RecordHead, content: &Told<'_>) -> Option<Event> {
-        let lang = self.lang;
-        let local = |title: String| Event {
+        let title = event_title(self.reader, record, content, self.lang)?;
+        let local = Event {
             id: record.id,
             at: record.at,
             label: title.clone(),
@@ -88,19 +88,10 @@ impl<'a> Perspective<'a> {
             sent: Vec::new(),
             is_routine: matches!(content, Told::Fired(..)),
         };
-        Some(match content {
-            Told::Delivered(from, _, description) => {
-                let (capsule, tint) = self.reader.label(record.id, lang)?;
-                let (title, is_routine) = (capsule.verb.clone(), self.reader.is_periodic(record.id));
-                let description = description.clone();
-                Event { label: label(capsule), description, tint, from: Some(*from), is_routine, ..local(title) }
-            }
-            Told::Fired(_, timer) => local(say!(lang, "timer: {}", "到期：{}", timer.trim_end_matches(" timer"))),
-            Told::Booted(_) if record.cause.is_some() => local(say!(lang, "you restart", "你重启了")),
-            Told::Booted(_) => local(say!(lang, "you start", "你启动了")),
-            Told::Input(Input::Request(..), _) => local(say!(lang, "a user's request", "用户的请求")),
-            _ => return None,
-        })
+        let Told::Delivered(from, _, description) = content else { return Some(local) };
+        let (capsule, tint) = self.reader.label(record.id, self.lang)?;
+        let (description, is_routine) = (description.clone(), self.reader.is_periodic(record.id));
+        Some(Event { label: label(capsule), description, tint, from: Some(*from), is_routine, ..local })
     }
 
     /// `later` has the node's records after the event, the latest first. Some, such as losses, are not known to it.
@@ -137,6 +128,11 @@ impl<'a> Perspective<'a> {
         groups
     }
 
+    /// Whether the events go back to the node's start.
+    pub fn is_complete(&self) -> bool {
+        self.events.len() < EVENTS_MAX
+    }
+
     pub fn last_heard(&self, node: NodeId) -> Option<Micros> {
         self.events.iter().find(|it| it.from == Some(node)).map(|it| it.at)
     }
@@ -147,8 +143,8 @@ impl<'a> Perspective<'a> {
         match self.last_heard(node) {
             Some(at) => say!(self.lang, "heard {}", "{}来过消息", self.ago(at)),
             None if is_whole_run => say!(self.lang, "nothing heard", "没来过消息"),
-            None if self.events.len() < EVENTS_MAX => say!(self.lang, "nothing since your restart", "重启后没有消息"),
-            None => say!(self.lang, "nothing heard lately", "最近没有消息"),
+            None if self.is_complete() => say!(self.lang, "nothing since your restart", "重启后没有消息"),
+            None => say!(self.lang, "silent lately", "最近没有消息"),
         }
     }
 

@@ -11,7 +11,7 @@ use crate::sim::NodeId;
 use practice::{Field, Form};
 
 /// How many other nodes and earlier events are drawn, and how many notes and messages of one step.
-const OTHERS_MAX: usize = 8;
+const OTHERS_MAX: usize = 10;
 const HISTORY_MAX: usize = 4;
 const EFFECTS_MAX: usize = 3;
 
@@ -45,12 +45,19 @@ impl Picture {
             None => unknown_node(&seen, id),
         };
         let step = if is_answered && form == Form::Do { step(&seen) } else { String::new() };
+        // The sender may have changed since it sent its message.
+        let remark =
+            revealed.as_ref().map_or("", |_| lang.pick("The others, as they are by now", "其他节点此刻的状态"));
+        let remark = text("p", "perspective__remark", remark);
         let title = match twins {
             Some(_) => lang.pick("What has reached you: the same in both runs", "你收到的一切：两次运行完全相同"),
-            None => history_title(*lang),
+            None => lang.pick(
+                "What has reached you lately (may concern earlier requests)",
+                "你最近收到了什么（可能与更早的请求有关）",
+            ),
         };
         Self {
-            main: element("div", "perspective", &(surroundings(&seen, &event, &node) + &own + &step)),
+            main: element("div", "perspective", &(remark + &surroundings(&seen, &event, &node) + &own + &step)),
             history: history(&seen, title, false),
             twins: twins.unwrap_or_default(),
         }
@@ -60,7 +67,13 @@ impl Picture {
     pub fn of_node(run: &dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
         let seen = Perspective::of(run, me, lang)?;
         let state = seen.reader.own_state(me, lang);
-        let rows = Vec::from_iter(state.rows.iter().map(|row| Field::words(row.name, row.name, &row.value)));
+        let rows = Vec::from_iter(
+            state
+                .rows
+                .iter()
+                .filter(|row| !row.value.is_empty())
+                .map(|row| Field::words(row.name, row.name, &row.value)),
+        );
         let role = outage(seen.reader.power(me), lang).unwrap_or(&state.role);
         let own = own_node(seen.reader, me, role, &fields(&rows, &[]), lang);
         let latest =
@@ -70,7 +83,11 @@ impl Picture {
             "perspective perspective--live",
             &(surroundings(&seen, &latest.unwrap_or_default(), &|id| unknown_node(&seen, id)) + &own),
         );
-        Some(Self { main, history: history(&seen, history_title(lang), true), ..Self::default() })
+        Some(Self {
+            main,
+            history: history(&seen, lang.pick("What has reached you lately", "你最近收到了什么"), true),
+            ..Self::default()
+        })
     }
 }
 
@@ -120,10 +137,6 @@ fn step(seen: &Perspective) -> String {
     element("ul", "perspective__step", &String::from_iter(messages.take(EFFECTS_MAX).chain(notes.take(EFFECTS_MAX))))
 }
 
-fn history_title(lang: Lang) -> &'static str {
-    lang.pick("What has reached you lately", "你最近收到了什么")
-}
-
 /// The node's latest events from left to right, each with what it sent. For the last, that may be the question.
 fn history(seen: &Perspective, title: &str, shows_last_reaction: bool) -> String {
     let Some(latest) = seen.events.first() else { return String::new() };
@@ -139,13 +152,13 @@ fn history_item(seen: &Perspective, Group { latest, count, senders }: &Group) ->
         true => latest.label.clone(),
         false => say!(lang, "{}, from {}", "{}，来自 {}", latest.label, seen.names(senders)),
     };
-    let when = if *count > 1 {
-        say!(lang, "{count} times, last {ago}", "共 {count} 次，最近一次：{ago}")
-    } else {
-        ago
+    let when = match count {
+        1 => ago,
+        _ if seen.is_complete() => say!(lang, "{count} times, last {ago}", "共 {count} 次，最近一次：{ago}"),
+        _ => say!(lang, "repeatedly, last {ago}", "多次，最近一次：{ago}"),
     };
     let sent = latest.sent.first().map(|(label, to)| {
-        let more = if latest.sent.len() > 1 { " …" } else { "" };
+        let more = if latest.sent.len() > 1 { lang.pick(", and more", "等") } else { "" };
         say!(lang, "you sent “{label}” to {}{more}", "你向 {} 发出“{label}”{more}", seen.names(to))
     });
     let details = element("p", "", &(text("span", "", &when) + &text("span", "", &sent.unwrap_or_default())));
