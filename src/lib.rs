@@ -16,6 +16,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
+mod exams;
 pub mod histories;
 pub mod lessons;
 pub mod protocols;

@@ -22,6 +22,7 @@ const TEXTS = {
   },
 };
 
+const EXAM = 'retry.service.1.6,retry.client.1.13,retry.charged.1.11';
 const MARGIN = '.teach:has(.my-courses) { margin: -1rem; padding: 1rem; }';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -46,6 +47,8 @@ try {
     await shoot('marks', '[data-role=marks]');
     await open(page, '#/teach/courses', '.my-courses');
     await shoot('my-courses', '.teach');
+    await open(page, `#/teach/exam?title=${encodeURIComponent(texts.weeks[0])}&in=${lang}&versions=2&q=${EXAM}&v=1`, '.paper');
+    await page.screenshot({ path: join(folder, `exam.${lang}.png`) });
     await open(page, '#/lesson/workshop?task=exactly-once', '.cm-content');
     await shoot('workshop');
     await open(page, '#/lesson/retry?card=lost-reply&lecture=1', '.hall__caption li');

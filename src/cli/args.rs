@@ -99,7 +99,7 @@ pub(super) enum Command {
 
 #[derive(clap::Args, Debug)]
 pub(super) struct QuestionsArgs {
-    /// A lesson that has the tab Practice.
+    /// A lesson that has the tab Practice. With --export, it may be an exam's link instead.
     pub lesson: String,
     /// Only this kind of question, such as `vote`.
     #[arg(long)]
@@ -107,9 +107,11 @@ pub(super) struct QuestionsArgs {
     /// Draw so many different questions, with kinds and cases in turn. By default, all are printed.
     #[arg(long, value_name = "N", value_parser = within::<u16>(1..=1_000))]
     pub count: Option<u16>,
-    /// Decides which questions --count draws.
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = within::<u64>(0..=u64::MAX))]
-    pub seed: u64,
+    /// Decides which questions --count and --versions draw. By default, 1.
+    #[arg(long, value_name = "N", value_parser = within::<u64>(0..=u64::MAX))]
+    pub seed: Option<u64>,
+    #[command(flatten)]
+    pub exam: super::exam::ExamArgs,
     /// Print JSON.
     #[arg(long)]
     pub json: bool,

@@ -11,6 +11,7 @@ mod args;
 mod check;
 mod compare;
 mod design;
+mod exam;
 mod explain;
 mod explore;
 mod export;

@@ -4,7 +4,7 @@ use super::args::QuestionsArgs;
 use super::output::{Colour, Output};
 use super::run::page_link;
 use super::words::{lang, say};
-use super::{Failure, Outcome, select};
+use super::{Failure, Outcome, exam, select};
 use crate::lessons::practice::{IDS, find};
 use crate::questions::{Question, address_name, draw};
 use kit::joined;
@@ -12,6 +12,10 @@ use practice::{Field, Form, Moment, Practice};
 use serde_json::{Value, json};
 
 pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Outcome, Failure> {
+    if args.lesson.contains('#') {
+        output.text(&exam::of_link(args)?)?;
+        return Ok(Outcome::Held);
+    }
     let lesson = select::lesson(&args.lesson)?.about.id;
     let practice = find(lesson).ok_or_else(|| {
         let others = IDS.join(", ");
@@ -20,7 +24,13 @@ pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Out
             "`{lesson}` 没有练习题；有练习题的课：{others}"
         ))
     })?;
-    let mut questions = chosen(practice, args)?.into_iter().map(|moment| Question::new(practice, moment, lang()));
+    let seed = args.seed.unwrap_or(1);
+    let moments = chosen(practice, args, seed)?;
+    if args.exam.export.is_some() {
+        output.text(&exam::of_moments(practice, &moments, seed, &args.exam)?)?;
+        return Ok(Outcome::Held);
+    }
+    let mut questions = moments.into_iter().map(|moment| Question::new(practice, moment, lang()));
     match args.json {
         true => output.json(&json!({ "questions": Vec::from_iter(questions.map(|it| as_json(&it))) }))?,
         false => questions.try_for_each(|it| print(&it, output))?,
@@ -28,7 +38,7 @@ pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Out
     Ok(Outcome::Held)
 }
 
-fn chosen(practice: &Practice, args: &QuestionsArgs) -> Result<Vec<Moment>, Failure> {
+fn chosen(practice: &Practice, args: &QuestionsArgs, seed: u64) -> Result<Vec<Moment>, Failure> {
     let (lesson, mut pool) = (practice.lesson.about.id, practice.moments());
     if let Some(name) = &args.kind {
         let ids = Vec::from_iter(practice.kinds.iter().map(|kind| kind.id));
@@ -45,7 +55,7 @@ fn chosen(practice: &Practice, args: &QuestionsArgs) -> Result<Vec<Moment>, Fail
     let size = pool.len();
     match args.count.map(usize::from) {
         None => Ok(pool),
-        Some(count) if count <= size => Ok(draw(pool, count, &[], args.seed)),
+        Some(count) if count <= size => Ok(draw(pool, count, &[], seed)),
         Some(count) => Err(Failure::Input(say!(
             "there are only {size} such questions, not {count}; lower --count, or leave it out to get all",
             "这样的题目只有 {size} 道，不足 {count} 道；请减小 --count，或不写它以输出全部"

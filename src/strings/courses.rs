@@ -13,6 +13,10 @@ super::tables! {
     grade: "Grade", "批改";
 
     // Quizzes and exams
+    make_exam: "An exam on paper, or a bank for Moodle", "纸质试卷或 Moodle 题库";
+    make_exam_note: "Choose questions from real runs and from the guides. Print up to 26 versions and their key, or save a file for Moodle.",
+        "从真实的运行和教师指南中选题。可以打印最多 26 套试卷及参考答案，也可以保存为 Moodle 题库文件。";
+    new_exam: "New exam or bank", "新建试卷或题库";
     in_class: "Ask the class", "课堂提问";
     in_class_note: "A round of practice has six questions from real runs, and earns no marks. Press P there to present it, and let the class vote.",
         "一轮练习有六道题，都取自真实的运行，不计分。打开后按 P 演示，让全班投票。";
@@ -26,14 +30,21 @@ super::tables! {
 
     // The list
     name: "My courses", "我的课程安排";
-    empty: "To set homework, press “New course”. Choose lessons and tasks, and give your class one link, or a SCORM package. Your courses, stories and briefs will be listed here.",
-        "要布置作业，请点击“新建课程安排”。选好课和任务，给全班一个链接或一个 SCORM 课件包。你的课程安排、故事和委托都会列在这里。";
+    empty: "To set homework, press “New course”. Choose lessons and tasks, and give your class one link, or a SCORM package. Your courses, exams, stories and briefs will be listed here.",
+        "要布置作业，请点击“新建课程安排”。选好课和任务，给全班一个链接或一个 SCORM 课件包。你的课程安排、试卷、故事和委托都会列在这里。";
     courses: "Courses", "课程安排";
     stories: "Stories", "故事";
     briefs: "Briefs", "委托";
     course: "Course", "课程安排";
     story: "Story", "故事";
     brief: "Brief", "委托";
+    exam: "Exam", "试卷";
+    exams: "Exams", "试卷";
+    exam_draft: "Draft exam", "试卷草稿";
+    one_question: "1 question", "1 道题";
+    questions: "{0} questions", "{0} 道题";
+    one_version: "1 version", "1 套";
+    versions: "{0} versions", "{0} 套";
     no_lesson: "No lesson yet", "还没有选课";
     one_story: "1 story", "1 个故事";
     story_count: "{0} stories", "{0} 个故事";
@@ -66,8 +77,8 @@ super::tables! {
     added: "“{0}” was added.", "已加入“{0}”。";
     brought_back: "It is back in the list.", "已恢复到列表中。";
     erased: "It was deleted for good.", "已彻底删除。";
-    full: "This browser keeps at most {0} courses and as many briefs. Save the file under “My courses”, and delete some there.",
-        "这个浏览器最多保存 {0} 份课程安排和同样多的委托。请在“我的课程安排”中保存文件，再删除一些。";
+    full: "This browser keeps at most {0} courses, as many exams and as many briefs. Save the file under “My courses”, and delete some there.",
+        "这个浏览器最多保存 {0} 份课程安排，试卷和委托的上限也各是这么多。请在“我的课程安排”中保存文件，再删除一些。";
     refused: "This browser refuses to keep some of your work. Save the file under “My courses” before you close the page.",
         "这个浏览器拒绝保存你的部分内容。关闭页面前，请在“我的课程安排”中保存文件。";
     no_room_for_name: "The course's link has no room for a longer name.", "课程安排的链接放不下更长的名称。";

@@ -143,11 +143,36 @@ fn a_seed_decides_which_different_questions_are_drawn() {
 }
 
 #[test]
+fn flags_export_the_same_files_as_the_link_of_their_questions() {
+    let (choice, site) = ("paxos --count 4 --seed 3", "https://example.org/a/");
+    let ids = Vec::from_iter(questions(choice).iter().map(|it| it["id"].as_str().unwrap().replace('/', ".")));
+    let link = format!("{site}#/teach/exam?title=T&in=zh-CN&versions=1&q={}&v=1", ids.join(","));
+    for (format, each) in [("html", "<h3>"), ("key", "?practice="), ("moodle", "multichoice")] {
+        let file = netsplit(&format!("{choice} --title T --lang zh-CN --site-url {site} --export {format}")).stdout;
+        assert_eq!(text(&file).lines().filter(|line| line.contains(each)).count(), 4, "{format}");
+        assert_eq!(netsplit(&format!("{link} --export {format}")).stdout, file, "{format}");
+    }
+    let many = netsplit(&format!("{choice} --versions 26 --export html"));
+    assert!(text(&many.stdout).contains("<h3>Z-4.") && text(&many.stderr).contains("too few moments"));
+}
+
+#[test]
 fn what_cannot_be_asked_is_refused_by_name() {
     for (words, expect) in [
         ("raft --kind zebra", "no kind `zebra`"),
         ("design", "`design` has no questions"),
         ("raft --kind vote --count 61", "not 61"),
+        ("raft --export pdf", "html, key or moodle"),
+        ("raft --export html --json", "--json"),
+        ("raft --versions 2", "--export"),
+        ("raft --export html --versions 27", "1 to 26"),
+        ("raft --export html --whole-pools", "needs --export moodle"),
+        ("raft --export key --site-url example.org", "https://"),
+        ("#/course?l=raft&v=1 --export html", "not an exam's link"),
+        ("#/teach/exam?in=en&versions=1&q=&v=1 --export html", "no questions"),
+        ("#/teach/exam?in=en&versions=1&q=raft.vote.1&v=1", "needs --export"),
+        ("#/teach/exam?in=en&versions=1&q=raft.vote.1&v=1 --export html --versions 2", "leave out --versions"),
+        ("#/teach/exam?in=en&versions=1&q=raft.vote.0&v=1 --export html", "no question raft/vote/0"),
     ] {
         assert_refused(&netsplit(words), &[words], expect);
     }

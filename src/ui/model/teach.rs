@@ -7,6 +7,8 @@ pub enum View {
     /// Its query is the edited course.
     Editor,
     Quizzes,
+    /// Its query is the edited exam.
+    Exam,
     /// Its query is the graded course, if one is chosen.
     Grade,
 }
@@ -20,6 +22,7 @@ impl View {
             Self::Lecture | Self::Editor => "teach",
             Self::Courses => "teach/courses",
             Self::Quizzes => "teach/quizzes",
+            Self::Exam => "teach/exam",
             Self::Grade => "teach/grade",
         }
     }
@@ -27,7 +30,8 @@ impl View {
     /// The view at an address, and its query.
     pub fn at(hash: &str) -> Option<(Self, &str)> {
         let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
-        let view = Self::LISTED.into_iter().find(|view| view.path() == path.trim_matches(['#', '/']))?;
+        let view =
+            Self::LISTED.into_iter().chain([Self::Exam]).find(|view| view.path() == path.trim_matches(['#', '/']))?;
         Some((if view == Self::Lecture && names_course(query) { Self::Editor } else { view }, query))
     }
 
@@ -37,7 +41,7 @@ impl View {
     }
 }
 
-/// Whether a query is meant as a course. It may still be damaged.
+/// Whether a query is meant as a course, or as an exam. It may still be damaged.
 pub fn names_course(query: &str) -> bool {
     query.split('&').any(|pair| !pair.is_empty() && !pair.starts_with("lang="))
 }
@@ -56,6 +60,7 @@ mod tests {
             assert!(matches!(Route::parse(&address), Route::Page(Page::Teach, _)), "{address}");
         }
         assert_eq!(View::at("#/teach/grades"), None);
+        assert_eq!(View::at(crate::exams::ADDRESS), Some((View::Exam, "")));
     }
 
     #[test]

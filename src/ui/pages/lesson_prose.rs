@@ -72,7 +72,7 @@ pub fn use_words(lessons: Vec<&'static str>, more: bool, lang: Lang) -> Words {
     Words { lang, missing: *missing, again }
 }
 
-async fn fetch(lesson: &'static str, more: bool, lang: Lang) -> Option<Prose> {
+pub async fn fetch(lesson: &'static str, more: bool, lang: Lang) -> Option<Prose> {
     let first = match texts::known(lesson, lang) {
         Some(first) => first,
         None => texts::fetch(lesson, lang, false).await?,

@@ -10,10 +10,11 @@ pub enum List {
     Briefs,
     /// What was typed into the form for a brief, and not saved as a brief.
     UnfinishedBriefs,
+    Exams,
 }
 
 impl List {
-    pub(super) const COUNT: usize = 4;
+    pub(super) const COUNT: usize = 5;
 
     pub(super) fn key_prefix(self) -> &'static str {
         match self {
@@ -21,6 +22,7 @@ impl List {
             Self::Courses => "my-courses.",
             Self::Briefs => "my-briefs.",
             Self::UnfinishedBriefs => "drafts.brief.",
+            Self::Exams => "my-exams.",
         }
     }
 
@@ -28,7 +30,7 @@ impl List {
     pub const fn capacity(self) -> usize {
         match self {
             Self::Stories => 60,
-            Self::Courses | Self::Briefs | Self::UnfinishedBriefs => 100,
+            Self::Courses | Self::Briefs | Self::UnfinishedBriefs | Self::Exams => 100,
         }
     }
 

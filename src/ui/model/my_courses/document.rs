@@ -1,5 +1,6 @@
-//! A course, a story or a brief, and the text as which it is stored.
+//! A course, a story, a brief or an exam, and the text as which it is stored.
 
+use crate::exams::{self, Exam};
 use crate::homework::briefs::{self, SetBrief};
 use crate::homework::course::{self, Trouble};
 use crate::homework::syllabus::Syllabus;
@@ -16,16 +17,18 @@ pub enum Kind {
     Course,
     Story,
     Brief,
+    Exam,
 }
 
 impl Kind {
-    pub const ALL: [Self; 3] = [Self::Course, Self::Story, Self::Brief];
+    pub const ALL: [Self; 4] = [Self::Course, Self::Exam, Self::Story, Self::Brief];
 
     pub const fn list(self) -> List {
         match self {
             Self::Course => List::Courses,
             Self::Story => List::Stories,
             Self::Brief => List::Briefs,
+            Self::Exam => List::Exams,
         }
     }
 
@@ -35,6 +38,7 @@ impl Kind {
             Self::Course => strings.course,
             Self::Story => strings.story,
             Self::Brief => strings.brief,
+            Self::Exam => strings.exam,
         }
     }
 
@@ -44,6 +48,7 @@ impl Kind {
             Self::Course => strings.courses,
             Self::Story => strings.stories,
             Self::Brief => strings.briefs,
+            Self::Exam => strings.exams,
         }
     }
 
@@ -52,6 +57,7 @@ impl Kind {
             Self::Course => course::TITLE_CHARS_MAX,
             Self::Story => my_story::TITLE_CHARS_MAX,
             Self::Brief => briefs::TITLE_CHARS_MAX,
+            Self::Exam => exams::TITLE_CHARS_MAX,
         }
     }
 }
@@ -60,6 +66,7 @@ pub enum Document {
     Course(Syllabus),
     Story(Story),
     Brief(Level, SetBrief),
+    Exam(Exam),
 }
 
 /// Like [`Syllabus::read`], but it also reads what the editor writes while no lesson is ticked.
@@ -87,6 +94,7 @@ impl Document {
             }),
             Kind::Story => Story::read(text, lang).map(Self::Story),
             Kind::Brief => read_brief(text).ok_or_else(damaged),
+            Kind::Exam => Exam::read(text, lang).map(Self::Exam),
         }
     }
 
@@ -95,6 +103,7 @@ impl Document {
             Self::Course(syllabus) => syllabus.query(),
             Self::Story(story) => story.write(),
             Self::Brief(level, brief) => brief_query(*level, &brief.wording),
+            Self::Exam(exam) => exam.query(),
         }
     }
 
@@ -104,6 +113,7 @@ impl Document {
             Self::Course(syllabus) => &syllabus.course.title,
             Self::Story(story) => story.name(),
             Self::Brief(_, brief) => &brief.wording.title,
+            Self::Exam(exam) => &exam.title,
         }
     }
 
@@ -112,6 +122,7 @@ impl Document {
             Self::Course(syllabus) => &mut syllabus.course.title,
             Self::Story(story) => &mut story.title,
             Self::Brief(_, brief) => &mut brief.wording.title,
+            Self::Exam(exam) => &mut exam.title,
         };
         *title = plain_line(typed);
     }

@@ -23,6 +23,10 @@ struct File {
     drafts: Option<Vec<String>>,
     stories: Option<Vec<String>>,
     briefs: Option<Vec<String>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    exams: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    exam_drafts: Vec<String>,
 }
 
 #[derive(Default, PartialEq, Debug)]
@@ -60,6 +64,8 @@ impl MyCourses<'_> {
             drafts: texts(Kind::Course, true),
             stories: texts(Kind::Story, false),
             briefs: texts(Kind::Brief, false),
+            exams: texts(Kind::Exam, false).unwrap_or_default(),
+            exam_drafts: texts(Kind::Exam, true).unwrap_or_default(),
         };
         serde_json::to_string_pretty(&file).expect("lists of strings are valid JSON") + "\n"
     }
@@ -79,8 +85,15 @@ impl MyCourses<'_> {
     /// Adds each document that the browser lacks. A damaged one does not keep the others out.
     pub fn restore(self, text: &str) -> Result<Restored, String> {
         let strings = CourseStrings::of(self.lang);
-        let File { courses: Some(courses), drafts: Some(drafts), stories: Some(stories), briefs: Some(briefs), .. } =
-            parse(text, self.lang)?
+        let File {
+            courses: Some(courses),
+            drafts: Some(drafts),
+            stories: Some(stories),
+            briefs: Some(briefs),
+            exams,
+            exam_drafts,
+            ..
+        } = parse(text, self.lang)?
         else {
             return Err(strings.file_incomplete.to_owned());
         };
@@ -89,13 +102,19 @@ impl MyCourses<'_> {
             (Kind::Course, true, drafts),
             (Kind::Story, false, stories),
             (Kind::Brief, false, briefs),
+            (Kind::Exam, false, exams),
+            (Kind::Exam, true, exam_drafts),
         ];
         if lists.iter().any(|(.., texts)| texts.len() > List::Courses.capacity()) {
             return Err(strings.file_large.to_owned());
         }
         let mut restored = Restored::default();
         for (kind, is_draft, texts) in lists {
-            let label = if is_draft { strings.draft } else { kind.name(self.lang) };
+            let label = match (kind, is_draft) {
+                (Kind::Exam, true) => strings.exam_draft,
+                (_, true) => strings.draft,
+                (_, false) => kind.name(self.lang),
+            };
             for (number, text) in (1..).zip(texts) {
                 match self.add_if_new(kind, &text, is_draft) {
                     Ok(true) => restored.added += 1,

@@ -1,4 +1,4 @@
-//! The courses or the briefs that a browser keeps, each as the query of its link.
+//! The courses, briefs or exams that a browser keeps, each as the query of its link.
 //!
 //! A *draft* follows the editor's changes. A *final* entry does not, because students may have its link, and their
 //! marks depend on exactly that version.
@@ -36,6 +36,10 @@ impl<'a> SavedLinks<'a> {
 
     pub fn briefs(documents: &'a Documents) -> Self {
         Self { documents, list: List::Briefs }
+    }
+
+    pub fn exams(documents: &'a Documents) -> Self {
+        Self { documents, list: List::Exams }
     }
 
     pub fn all(&self) -> impl Iterator<Item = SavedLink> {

@@ -1,4 +1,4 @@
-//! *My courses*: the courses, stories and briefs that a teacher has made in this browser.
+//! *My courses*: the courses, exams, stories and briefs that a teacher has made in this browser.
 
 pub mod document;
 pub mod file;
@@ -23,7 +23,7 @@ pub struct Item {
     pub kind: Kind,
     pub slot: Slot,
     pub text: String,
-    /// Only a course can be a draft: see [`links`].
+    /// Only a course or an exam can be a draft: see [`links`].
     pub is_draft: bool,
 }
 
@@ -139,7 +139,7 @@ impl<'a> MyCourses<'a> {
         let suffix = CourseStrings::of(self.lang).copy_suffix;
         let room = item.kind.title_chars_max() - suffix.chars().count();
         let name = String::from_iter(item.name(self.lang).chars().take(room)) + suffix;
-        self.add(item.kind, &item.with_title(&name, self.lang)?.text, item.kind == Kind::Course)?;
+        self.add(item.kind, &item.with_title(&name, self.lang)?.text, matches!(item.kind, Kind::Course | Kind::Exam))?;
         Ok(name)
     }
 
@@ -155,7 +155,9 @@ impl<'a> MyCourses<'a> {
         let renamed = item.with_title(title, self.lang)?;
         match item.kind {
             Kind::Story => self.library.save(item.slot, &Story::read(&renamed.text, self.lang)?),
-            Kind::Course | Kind::Brief => self.documents.write(&item.id(), Some(&item.stored()), &renamed.stored()),
+            Kind::Course | Kind::Brief | Kind::Exam => {
+                self.documents.write(&item.id(), Some(&item.stored()), &renamed.stored())
+            }
         }
         Ok(renamed)
     }
@@ -165,12 +167,12 @@ impl<'a> MyCourses<'a> {
         self.check_unchanged(item)?;
         match item.kind {
             Kind::Story => _ = self.library.delete(item.slot),
-            Kind::Course | Kind::Brief => self.documents.delete(&item.id()),
+            Kind::Course | Kind::Brief | Kind::Exam => self.documents.delete(&item.id()),
         }
         Ok(Binned { list: item.kind.list(), slot: item.slot, text: item.stored() })
     }
 
-    /// What the bin has of courses, stories and briefs, each with its name.
+    /// What the bin has of courses, exams, stories and briefs, each with its name.
     pub fn binned(self) -> Vec<(String, Binned)> {
         let of_kind = |kind: Kind| {
             let named = move |it: Binned| (Item::read(kind, it.slot, &it.text).name(self.lang), it);

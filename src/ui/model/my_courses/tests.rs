@@ -178,3 +178,17 @@ fn the_storage_and_the_file_of_0_1_6_open_whole() {
         );
     }
 }
+
+#[test]
+fn a_printed_exam_and_its_later_draft_move_to_another_browser() {
+    let (page, other) = (Browser::default().open(), Browser::default().open());
+    let [printed, edited] = [1, 2].map(|number| format!("title=Final&in=en&versions=1&q=raft.vote.{number}&v=1"));
+    SavedLinks::exams(&page).hand_out(&printed);
+    SavedLinks::exams(&page).save_edit(&printed, &edited);
+    let moved = MyCourses::new(&other, EN);
+    assert_eq!(moved.restore(&MyCourses::new(&page, EN).export()), Ok(Restored { added: 2, ..Restored::default() }));
+    moved.duplicate(&all(moved)[0]).unwrap();
+    let copy = printed.replace("Final", "Final%20%28copy%29");
+    let kept = Vec::from_iter(moved.items(Kind::Exam).into_iter().map(|it| (it.text, it.is_draft)));
+    assert_eq!(kept, [(printed, false), (edited, true), (copy, true)]);
+}

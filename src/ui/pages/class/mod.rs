@@ -1,6 +1,7 @@
-//! What only a teacher needs: grading a class, and packing a course for an LMS. Its readers of archives, workbooks
+//! What only a teacher needs: grading a class, making an exam, and packing a course for an LMS. Its readers of archives, workbooks
 //! and encodings are large, so it is a chunk of its own.
 
+mod exam;
 mod files;
 mod filling;
 mod given;
@@ -25,6 +26,8 @@ pub struct ClassParts {
     pub grading: fn(&Syllabus, &Callback<String>, Lang) -> Html,
     /// The button that saves a course as a package.
     pub package: fn(&Syllabus, Lang) -> Html,
+    /// The editor of the exam with this query.
+    pub exam: fn(String, Lang) -> Html,
     /// Grades in a thread, given the order and the way to post news.
     pub work: fn(Vec<u8>, Post) -> Working,
     pub decode: Decode,
@@ -40,6 +43,7 @@ pub(in crate::ui) static CLASS_SLOT: Slot<ClassParts> = Slot::new();
 pub static CLASS: ClassParts = ClassParts {
     grading: |syllabus, on_course, lang| html! { <grading::Grading syllabus={syllabus.clone()} {on_course} {lang} /> },
     package: |syllabus, lang| html! { <package::SavePackage syllabus={syllabus.clone()} {lang} /> },
+    exam: |query, lang| html! { <exam::ExamEditor {query} {lang} /> },
     decode: crate::homework::intake::decoded_text,
     work: |order, post| Box::pin(work::in_thread(order, post)),
 };

@@ -2,12 +2,16 @@
 
 use super::lesson_choice::LessonChoice;
 use super::quick_quiz::QuickQuiz;
-use super::teach::{head, way};
+use super::teach::{Props, asked_query, head, way};
 use crate::i18n::Lang;
 use crate::lessons::practice;
-use crate::strings::CourseStrings;
+use crate::strings::{CourseStrings, LabStrings};
+use crate::ui::browser::chunks::{CLASS_CHUNK, use_chunks};
 use crate::ui::model::route::{LessonRoute, PRACTICE, Page};
+use crate::ui::model::teach::View;
+use crate::ui::pages::class::CLASS_SLOT;
 use crate::ui::pages::guides::worksheet;
+use crate::ui::site::manual::manual_link;
 use yew::prelude::*;
 
 pub fn quizzes(lang: Lang) -> Html {
@@ -16,9 +20,30 @@ pub fn quizzes(lang: Lang) -> Html {
             { head(CourseStrings::of(lang).quizzes, Html::default()) }
             <QuickQuiz {lang} />
             <ul class="beside__ways" data-role="ways">
+                { exam(lang) }
                 { in_class(lang) }
                 { sheet(lang) }
             </ul>
+        </>
+    }
+}
+
+fn exam(lang: Lang) -> Html {
+    let strings = CourseStrings::of(lang);
+    let link = html! { <div><a class="btn btn--primary" href={View::Exam.address("")}>{ strings.new_exam }</a></div> };
+    way(strings.make_exam, strings.make_exam_note, link)
+}
+
+/// The editor of an exam, once its chunk has loaded.
+#[component]
+pub fn ExamView(props: &Props) -> Html {
+    let (lang, strings) = (props.lang, CourseStrings::of(props.lang));
+    let coming = use_chunks(&[CLASS_CHUNK]);
+    html! {
+        <>
+            <a class="btn btn--link" href={View::Courses.address("")}>{ "← " }{ strings.name }</a>
+            { head(strings.make_exam, manual_link("teaching.html#an-exam-on-paper-or-in-moodle", LabStrings::of(lang).manual, lang)) }
+            { coming.or_else(|| Some((CLASS_SLOT.get()?.exam)(asked_query(), lang))) }
         </>
     }
 }

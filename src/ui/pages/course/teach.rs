@@ -4,7 +4,7 @@ use super::editor::Editor;
 use super::graded_course::Grade;
 use super::lecture::lecture;
 use super::my_courses::CourseList;
-use super::quizzes::quizzes;
+use super::quizzes::{ExamView, quizzes};
 use crate::i18n::Lang;
 use crate::strings::{CourseStrings, LabStrings, Strings};
 use crate::ui::browser::focus::focus_on;
@@ -34,6 +34,7 @@ pub fn Teach(props: &Props) -> Html {
         View::Courses => html! { <CourseList {lang} /> },
         View::Editor => html! { <Editor {lang} /> },
         View::Quizzes => quizzes(lang),
+        View::Exam => html! { <ExamView {lang} /> },
         View::Grade => html! { <Grade {lang} /> },
     };
     html! {

@@ -43,10 +43,12 @@ fn addresses(item: &Item, lang: Lang) -> Addresses {
             let hash = format!("#/design?{query}");
             (Some(hash.clone()), Some((strings.try_brief, hash)))
         }
+        Ok(Document::Exam(exam)) if !exam.rows.is_empty() => (Some(View::Exam.address(query)), None),
         _ => (None, None),
     };
     let editor = match item.kind {
         Kind::Course => View::Editor.address(query),
+        Kind::Exam => View::Exam.address(query),
         Kind::Story => editor_address(Some(item.slot)),
         Kind::Brief => format!("#/design?{query}&write=1"),
     };
@@ -99,6 +101,9 @@ pub(super) fn Row(props: &Props) -> Html {
                     { props.menu(state.setter()) }
                 </div>
             }
+            if *state == State::Copied && item.kind == Kind::Exam {
+                <p class="notice" role="status">{ lang.pick("This link opens the key too, so do not give it to students.", "这个链接也能打开参考答案，请不要发给学生。") }</p>
+            }
             if let (State::Copied, Some(link)) = (&*state, &link) { { classroom_url::note(Strings::of(lang), link) } }
         </li>
     }
@@ -109,7 +114,12 @@ impl Props {
         let Self { item, set_outcome, lang, .. } = self.clone();
         let on_taken = move |()| {
             if item.is_draft {
-                SavedLinks::courses(documents()).hand_out(&item.text);
+                let links = if item.kind == Kind::Exam {
+                    SavedLinks::exams(documents())
+                } else {
+                    SavedLinks::courses(documents())
+                };
+                links.hand_out(&item.text);
                 set_outcome.set(Outcome::default());
             }
             state.set(State::Copied);

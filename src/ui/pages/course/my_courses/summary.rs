@@ -1,5 +1,6 @@
 //! What a row says of its document: the contents and the date.
 
+use crate::exams::Exam;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons;
@@ -27,8 +28,22 @@ pub fn details(item: &Item, lang: Lang) -> String {
             counted(story.moments.len(), strings.one_moment, strings.moments).unwrap_or_default()
         }
         Ok(Document::Brief(level, _)) => briefs::budget_and_incidents(level, lang),
+        Ok(Document::Exam(exam)) => exam_details(&exam, lang),
         Err(why) => why,
     }
+}
+
+fn exam_details(exam: &Exam, lang: Lang) -> String {
+    let (strings, comma) = (CourseStrings::of(lang), LabStrings::of(lang).comma);
+    let Some(questions) = counted(exam.rows.len(), strings.one_question, strings.questions) else {
+        return strings.no_lesson.to_owned();
+    };
+    let versions = counted(exam.versions, strings.one_version, strings.versions).unwrap_or_default();
+    let titles = exam
+        .lessons()
+        .into_iter()
+        .map(|id| lessons::position(id).map_or(id, |at| lessons::abouts()[at].title.get(lang)));
+    format!("{} · {questions}{comma}{versions}", Vec::from_iter(titles).join(comma))
 }
 
 fn course_details(syllabus: &Syllabus, lang: Lang) -> String {

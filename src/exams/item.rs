@@ -1,0 +1,87 @@
+//! A question in one language, as pieces of HTML that need neither a style sheet nor a script.
+
+use super::tables;
+use crate::lessons::Section;
+use crate::questions::{Question, address_name};
+use html_escape::encode_text;
+
+pub struct Item {
+    /// A line of plain text, for the editor.
+    #[cfg(target_arch = "wasm32")]
+    pub summary: String,
+    /// All that stands above the options.
+    pub stem: String,
+    /// Each with whether it is right.
+    pub options: Vec<(String, bool)>,
+    pub is_choose_all: bool,
+    /// Whether the options must keep their order.
+    pub is_ordered: bool,
+    pub reason: String,
+    /// A fixed question has none.
+    pub origin: Option<Origin>,
+}
+
+/// The moment that a question is about, in plain text.
+pub struct Origin {
+    pub case_title: &'static str,
+    /// See [`address_name`].
+    pub address_name: String,
+    pub moment: practice::Moment,
+}
+
+impl Item {
+    pub fn of_question(question: &Question) -> Self {
+        let Question { prompt, moment, lang, .. } = question;
+        let lead = kit::joined(question.identity().into_iter().chain([prompt.situation.clone()]), lang.pick(" ", ""));
+        let option = |it: &practice::Choice| (encode_text(&it.text).into_owned(), question.answer.has(&it.id));
+        Self {
+            #[cfg(target_arch = "wasm32")]
+            summary: summary(question),
+            stem: heading(&lead) + &tables::given(question) + &paragraph(&question.task()),
+            options: prompt.options.iter().map(option).collect(),
+            is_choose_all: prompt.is_choose_all,
+            is_ordered: prompt.is_ordered,
+            reason: paragraph(&question.explanation.reason),
+            origin: Some(Origin {
+                case_title: question.kind().cases[moment.case].title(*lang),
+                address_name: address_name(question.practice, moment),
+                moment: *moment,
+            }),
+        }
+    }
+
+    /// Reads a section `quiz.ID`: a text, a numbered list, a rule, the right number in bold, and the reason.
+    pub fn of_guide((_, title, html): &Section) -> Option<Self> {
+        let (asked, answer) = html.split_once("<hr />")?;
+        let (stem, list) = asked.trim_end().strip_suffix("</ol>")?.rsplit_once("<ol>")?;
+        let (number, reason) = answer.trim().strip_prefix("<p><strong>")?.split_once("</strong>")?;
+        let right: usize = number.trim_end_matches(['.', '。']).parse().ok()?;
+        let options = list.split("</li>").filter_map(|it| it.trim().strip_prefix("<li>"));
+        Some(Self {
+            #[cfg(target_arch = "wasm32")]
+            summary: (*title).to_owned(),
+            stem: heading(title) + stem.trim(),
+            options: (1..).zip(options).map(|(number, text)| (text.to_owned(), right == number)).collect(),
+            is_choose_all: false,
+            // Some reasons speak of "the first option".
+            is_ordered: true,
+            reason: format!("<p>{}", reason.trim_start_matches(['.', '。', ' ', '\n'])),
+            origin: None,
+        })
+    }
+}
+
+/// The situation and the question, without the assumptions between them.
+#[cfg(target_arch = "wasm32")]
+fn summary(Question { prompt, lang, .. }: &Question) -> String {
+    let asked = prompt.question.rsplit(lang.pick(". ", "。")).find(|it| !it.is_empty());
+    [prompt.situation.as_str(), asked.unwrap_or_default()].join(lang.pick(" ", ""))
+}
+
+fn heading(text: &str) -> String {
+    format!("<p><strong>{}</strong></p>", encode_text(text))
+}
+
+fn paragraph(text: &str) -> String {
+    format!("<p>{}</p>", encode_text(text))
+}

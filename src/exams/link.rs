@@ -1,0 +1,61 @@
+//! An exam as the query of its link, which is also how *My courses* stores it. docs/reference/exams.md has the format.
+
+use super::{Exam, QUESTIONS_MAX, Row, TITLE_CHARS_MAX, VERSIONS_MAX};
+use crate::homework::query::{decoded, unstuck, value};
+use crate::i18n::{Lang, say};
+
+/// What stands between the site's address and the query.
+pub const ADDRESS: &str = "#/teach/exam?";
+const FORMAT: u32 = 1;
+
+impl Exam {
+    /// `v=` comes last, so that a link that was cut off is not taken for a shorter exam.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn query(&self) -> String {
+        let rows = Vec::from_iter(self.rows.iter().map(|Row { lesson, kind, names }| {
+            let written = if names.iter().all(|it| *it == names[0]) { &names[..1] } else { &names[..] };
+            format!("{lesson}.{kind}.{}", written.join("."))
+        }));
+        let title = crate::homework::query::encoded(&self.title);
+        format!("title={title}&in={}&versions={}&q={}&v={FORMAT}", self.lang.tag(), self.versions, rows.join(","))
+    }
+
+    /// The error is a sentence in `lang`. Whether the questions exist is for [`super::Catalog::check`] to say.
+    pub fn read(query: &str, lang: Lang) -> Result<Self, String> {
+        match value(query, "v").and_then(|it| unstuck(it).parse().ok()) {
+            Some(FORMAT) => Self::parse(query).map_err(|key| {
+                say!(
+                    lang,
+                    "The exam’s link is damaged at “{key}=”. Copy it again.",
+                    "试卷链接中的“{key}=”已损坏。请重新复制。"
+                )
+            }),
+            Some(0) | None => {
+                Err(say!(lang, "The exam’s link is cut off. Copy all of it.", "试卷的链接不完整。请复制整个链接。"))
+            }
+            Some(_) => {
+                Err(say!(lang, "This exam needs a newer version of Netsplit.", "这份试卷需要更新版本的 Netsplit。"))
+            }
+        }
+    }
+
+    /// The error is the key of the damaged value.
+    fn parse(query: &str) -> Result<Self, &'static str> {
+        let text = |key| decoded(value(query, key).unwrap_or_default()).ok_or(key);
+        let mut exam = Self::new(Lang::from_tag(&text("in")?).ok_or("in")?);
+        exam.set_title(&Some(text("title")?).filter(|it| it.chars().count() <= TITLE_CHARS_MAX).ok_or("title")?);
+        exam.versions =
+            text("versions")?.parse().ok().filter(|it| (1..=VERSIONS_MAX).contains(it)).ok_or("versions")?;
+        let rows: Option<Vec<Row>> = text("q")?.split_terminator(',').map(|it| parse_row(it, exam.versions)).collect();
+        exam.rows = rows.filter(|rows| rows.len() <= QUESTIONS_MAX).ok_or("q")?;
+        Ok(exam)
+    }
+}
+
+fn parse_row(text: &str, versions: usize) -> Option<Row> {
+    let is_id = |word: &str| !word.is_empty() && word.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
+    let mut words = text.split('.').map(str::to_owned);
+    let (lesson, kind) = (words.next()?, words.next()?);
+    let is_whole = text.split('.').all(is_id) && [1, versions].contains(&words.clone().count());
+    is_whole.then(|| Row { lesson, kind, names: words.cycle().take(versions).collect() })
+}

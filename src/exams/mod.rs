@@ -1,0 +1,76 @@
+//! Exams on paper and banks for Moodle, as the page and the command line write them.
+//!
+//! An [`Exam`] names its questions, and a [`Catalog`] words each as an [`item::Item`], which `paper` and `moodle` lay out.
+
+pub mod catalog;
+mod choice;
+pub mod item;
+mod link;
+pub mod moodle;
+pub mod paper;
+mod tables;
+#[cfg(test)]
+mod tests;
+
+use crate::i18n::Lang;
+pub use catalog::Catalog;
+pub use link::ADDRESS;
+
+/// One for each letter.
+pub const VERSIONS_MAX: usize = 26;
+/// How many questions a link takes. With all versions, it then stays below 8,000 characters.
+pub const QUESTIONS_MAX: usize = 50;
+pub const TITLE_CHARS_MAX: usize = 80;
+/// The kind of the fixed questions in a lesson's guide.
+pub const GUIDE: &str = "guide";
+
+/// It names every question of every version, so neither a larger pool nor another way of drawing changes it.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Exam {
+    /// It may be empty.
+    pub title: String,
+    pub lang: Lang,
+    pub versions: usize,
+    pub rows: Vec<Row>,
+}
+
+/// One question in all versions.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Row {
+    pub lesson: String,
+    pub kind: String,
+    /// For each version, a moment's number or a fixed question's id. All are of one case.
+    pub names: Vec<String>,
+}
+
+impl Exam {
+    pub fn new(lang: Lang) -> Self {
+        Self { title: String::new(), lang, versions: 1, rows: Vec::new() }
+    }
+
+    /// Keeps one line of characters that XML allows.
+    pub fn set_title(&mut self, typed: &str) {
+        let allowed = |it: char| if it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}') { ' ' } else { it };
+        self.title = typed.chars().map(allowed).take(TITLE_CHARS_MAX).collect();
+    }
+
+    /// The ids of its lessons, in the order of their questions.
+    pub fn lessons(&self) -> Vec<&str> {
+        let mut lessons = Vec::new();
+        self.rows.iter().for_each(|row| kit::add_once(&mut lessons, row.lesson.as_str()));
+        lessons
+    }
+
+    /// The indices of the rows, as a version prints them. A case often has one answer, which neighbours should not find
+    /// under the same number. Printed exams depend on this order, so it must never change.
+    pub fn order(&self, version: usize) -> Vec<usize> {
+        let mut order = Vec::new();
+        for lesson in self.lessons() {
+            let mut own = Vec::from_iter((0..self.rows.len()).filter(|index| self.rows[*index].lesson == lesson));
+            let shift = version % own.len();
+            own.rotate_left(shift);
+            order.extend(own);
+        }
+        order
+    }
+}

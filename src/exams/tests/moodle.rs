@@ -1,0 +1,159 @@
+//! The bank against what Moodle's source requires of an import. The comments name Moodle's functions.
+
+use super::stored;
+use crate::exams::moodle::{Scope, file};
+use crate::exams::{Catalog, Exam, GUIDE, Row};
+use crate::i18n::Lang;
+use quick_xml::events::Event;
+use std::collections::{BTreeMap, BTreeSet};
+
+struct Element {
+    name: String,
+    attributes: BTreeMap<String, String>,
+    /// The XML between its tags.
+    inner: String,
+}
+
+/// The outermost elements. Panics if tags do not match.
+fn parse(xml: &str) -> Vec<Element> {
+    let (mut reader, mut elements) = (quick_xml::Reader::from_str(xml), Vec::new());
+    let string = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
+    loop {
+        match reader.read_event().unwrap() {
+            Event::Start(tag) => {
+                let span = reader.read_to_end(tag.name()).unwrap();
+                let attributes = tag.attributes().map(Result::unwrap).map(|it| (string(it.key.0), string(&it.value)));
+                let inner = xml[span.start as usize..span.end as usize].to_owned();
+                elements.push(Element { name: string(tag.name().0), attributes: attributes.collect(), inner });
+            }
+            Event::Eof => return elements,
+            _ => {}
+        }
+    }
+}
+
+impl Element {
+    /// `getpath` takes a text only if it has no elements in it.
+    fn text(&self) -> String {
+        let text = parse(&self.inner).remove(0);
+        assert!(text.name == "text" && !text.inner.contains(['<', '>', '\0', '\u{ffff}']));
+        quick_xml::escape::unescape(text.inner.trim()).unwrap().into_owned()
+    }
+}
+
+#[derive(Debug)]
+struct Imported {
+    category: Vec<String>,
+    name: String,
+    feedback: String,
+    fractions: Vec<f64>,
+}
+
+/// `fraction_options_full`, with the tolerance of `match_grade_options`.
+fn is_allowed(fraction: f64) -> bool {
+    let proper = [4, 6, 10].into_iter().flat_map(|below: u8| (0..=below).map(move |above| (above, below)));
+    let mut allowed = proper.chain([7, 8, 9, 20].map(|below| (1, below)));
+    allowed.any(|(above, below)| (fraction.abs() - f64::from(above) / f64::from(below)).abs() < 0.000_01)
+}
+
+/// `split_category_path`: only a slash without another beside it separates names.
+fn split_path(path: &str) -> Vec<String> {
+    let separates = |at: usize| !path[..at].ends_with('/') && !path[at + 1..].starts_with('/');
+    let lines =
+        String::from_iter(path.char_indices().map(|(at, it)| if it == '/' && separates(at) { '\n' } else { it }));
+    lines.lines().map(|name| name.replace("//", "/").trim().to_owned()).collect()
+}
+
+fn import(xml: &str) -> Result<Vec<Imported>, String> {
+    let quiz = parse(xml).remove(0);
+    assert_eq!(quiz.name, "quiz");
+    let (mut imported, mut category) = (Vec::new(), Vec::new());
+    for question in parse(&quiz.inner) {
+        let children = parse(&question.inner);
+        let child = |name: &str| children.iter().find(|it| it.name == name).unwrap();
+        if question.attributes["type"] == "category" {
+            // `create_category_path` skips a later `top`, and a name loses its tags.
+            category = split_path(&child("category").text());
+            assert_eq!(category.remove(0), "top");
+            assert!(
+                category.iter().all(|it| (1..=255).contains(&it.chars().count()) && it != "top" && !it.contains('<'))
+            );
+            continue;
+        }
+        let name = child("name").text();
+        assert_eq!((&*question.name, &*question.attributes["type"]), ("question", "multichoice"));
+        assert!(child("idnumber").inner == name && name.len() <= 100);
+        let answers = Vec::from_iter(children.iter().filter(|it| it.name == "answer"));
+        for part in answers.iter().copied().chain([child("questiontext"), child("generalfeedback")]) {
+            let html = part.text();
+            assert!(part.attributes["format"] == "html" && !html.is_empty(), "{name}");
+            assert_eq!(parse(&format!("<div>{html}</div>")).len(), 1, "{name}");
+            assert!(!["<img", "<svg", "href=\"#"].iter().any(|it| html.contains(it)), "{name} needs the site");
+        }
+        let fractions =
+            Vec::from_iter(answers.iter().map(|it| it.attributes["fraction"].parse::<f64>().unwrap() / 100.0));
+        // `qtype_multichoice::save_question_options`.
+        let gives_full_marks = match child("single").inner.parse::<bool>().unwrap() {
+            true => fractions.contains(&1.0),
+            false => (fractions.iter().filter(|it| **it > 0.0).sum::<f64>() - 1.0).abs() < 0.005,
+        };
+        if fractions.len() < 2 || !gives_full_marks || !fractions.iter().copied().all(is_allowed) {
+            return Err(format!("{name}: {fractions:?}"));
+        }
+        imported.push(Imported {
+            category: category.clone(),
+            name,
+            feedback: child("generalfeedback").text(),
+            fractions,
+        });
+    }
+    Ok(imported)
+}
+
+#[test]
+fn every_question_is_imported_with_its_answer_and_a_category_for_its_case() {
+    let catalog = Catalog::whole();
+    assert_eq!(catalog.pools.iter().filter(|it| it.kind == GUIDE).count(), crate::lessons::abouts().len());
+    for (pool, lang) in catalog.pools.iter().flat_map(|pool| Lang::ALL.map(|lang| (pool, lang))) {
+        let row =
+            Row { lesson: pool.about.id.into(), kind: pool.kind.into(), names: vec![pool.entries[0].name.clone()] };
+        let bank = import(&file(&Exam { rows: vec![row], ..Exam::new(lang) }, &catalog, Scope::WholePools)).unwrap();
+        assert_eq!(bank.len(), pool.entries.len());
+        let mut cases = BTreeMap::new();
+        for entry in &pool.entries {
+            let (item, found) = (entry.item(lang), bank.iter().find(|it| it.name == pool.id(entry)).unwrap());
+            let right = entry.item(Lang::En).options.iter().map(|it| it.1);
+            assert!(found.fractions.iter().map(|it| *it > 0.0).eq(right), "{found:?}");
+            assert_eq!(found.feedback, item.reason);
+            if item.is_choose_all && item.options.iter().any(|it| !it.1) {
+                assert!(found.fractions.iter().sum::<f64>().abs() < 0.000_01, "ticking everything pays in {found:?}");
+            }
+            assert_eq!(*cases.entry(entry.case).or_insert(&found.category), &found.category);
+        }
+        assert_eq!(BTreeSet::from_iter(cases.values()).len(), if pool.kind == GUIDE { 1 } else { cases.len() });
+    }
+}
+
+#[test]
+fn grades_that_moodle_would_refuse_are_caught() {
+    let exam = Exam::read("in=en&versions=1&q=raft.electable.1&v=1", Lang::En).unwrap();
+    let xml = file(&exam, &Catalog::whole(), Scope::WholePools);
+    assert!(import(&xml).is_ok());
+    for (right, wrong) in [("33.33333", "33.33"), ("33.33333", "30"), ("<single>false", "<single>true")] {
+        assert!(import(&xml.replace(right, wrong)).is_err(), "{wrong}");
+    }
+}
+
+#[test]
+fn the_chosen_questions_come_once_below_a_title_that_stays_text() {
+    let (catalog, mut exam) = (Catalog::whole(), stored());
+    let plain = ["top", "$system$", "/TCP/IP // 2026/", "Q&A &lt; \"期中\""].map(|title| (title, title));
+    for (title, expected) in plain.into_iter().chain([("<b>]]>", "＜b＞]]＞"), ("a\0b\u{ffff}", "a b")]) {
+        exam.set_title(title);
+        let bank = import(&file(&exam, &catalog, Scope::Chosen)).unwrap();
+        let names = Vec::from_iter(bank.iter().map(|it| it.name.as_str()));
+        assert_eq!(names, ["raft/vote/5", "raft/vote/9", "raft/guide/one-leader", "paxos/chosen/12"]);
+        assert_eq!(bank[0].category[0], format!("Netsplit {expected}"));
+        assert_eq!(bank[0].category[2..], ["vote", "A candidate from an earlier term"]);
+    }
+}

@@ -1,0 +1,96 @@
+//! What the teacher chooses: a title, a language, versions, lessons, and how many questions of each kind.
+
+use super::{Edit, ExamEditor, Message};
+use crate::exams::catalog::Pool;
+use crate::exams::{GUIDE, QUESTIONS_MAX, TITLE_CHARS_MAX, VERSIONS_MAX};
+use crate::i18n::{Lang, say};
+use crate::lessons;
+use crate::session::About;
+use crate::strings::Strings;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// A list that emits the index of the chosen option.
+fn select(role: &'static str, options: Vec<String>, chosen: usize, on: Callback<usize>) -> Html {
+    let onchange =
+        on.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize);
+    let options = options
+        .into_iter()
+        .enumerate()
+        .map(|(index, text)| html! { <option key={index} selected={index == chosen}>{ text }</option> });
+    html! { <select data-role={role} {onchange}>{ for options }</select> }
+}
+
+fn numbers(range: core::ops::RangeInclusive<usize>) -> Vec<String> {
+    range.map(|number| number.to_string()).collect()
+}
+
+impl ExamEditor {
+    pub(super) fn form(&self, ctx: &Context<Self>) -> Html {
+        let (lang, exam, edit) = (ctx.props().lang, &self.exam, ctx.link().callback(Message::Edit));
+        let oninput =
+            edit.reform(|event: InputEvent| Edit::Title(event.target_unchecked_into::<HtmlInputElement>().value()));
+        let languages = Lang::ALL.map(|it| Strings::of(it).language_name.to_owned()).into();
+        let group = |has_practice: bool, legend: &'static str| {
+            let abouts =
+                lessons::abouts().iter().filter(|about| lessons::practice::IDS.contains(&about.id) == has_practice);
+            html! { <fieldset><legend>{ legend }</legend>{ for abouts.map(|about| self.lesson(about, ctx)) }</fieldset> }
+        };
+        html! {
+            <div class="exam__form beside__screen">
+                <label class="field">
+                    <span>{ say!(lang, "Title (up to {} characters)", "标题（最多 {} 个字符）", TITLE_CHARS_MAX) }</span>
+                    <input maxlength={TITLE_CHARS_MAX.to_string()} value={exam.title.clone()} {oninput} data-role="title" />
+                </label>
+                <div class="beside__row">
+                    <label class="field">
+                        <span>{ lang.pick("Language", "语言") }</span>
+                        { select("exam-language", languages, usize::from(exam.lang != Lang::ALL[0]), edit.reform(|index: usize| Edit::Language(Lang::ALL[index]))) }
+                    </label>
+                    <label class="field">
+                        <span>{ lang.pick("Versions", "试卷套数") }</span>
+                        { select("versions", numbers(1..=VERSIONS_MAX), exam.versions - 1, edit.reform(|index: usize| Edit::Versions(index + 1))) }
+                    </label>
+                </div>
+                <p role="status">{ say!(lang, "Questions: {} of at most {}", "已选 {} 道题，最多 {} 道", exam.rows.len(), QUESTIONS_MAX) }</p>
+                { group(true, lang.pick("Lessons with questions from real runs", "题目取自真实运行的课")) }
+                { group(false, lang.pick("Lessons with fixed questions only", "只有固定题目的课")) }
+            </div>
+        }
+    }
+
+    fn lesson(&self, about: &'static About, ctx: &Context<Self>) -> Html {
+        let checked = self.is_ticked(about.id);
+        let toggle = if checked { Message::Edit(Edit::RemoveLesson(about.id)) } else { Message::AddLesson(about) };
+        let pools = self.catalog.pools.iter().enumerate().filter(|(_, pool)| pool.about.id == about.id);
+        html! {
+            <div data-lesson={about.id}>
+                <label class="check">
+                    <input type="checkbox" {checked} onchange={ctx.link().callback(move |_| toggle.clone())} />
+                    <span>{ about.title.get(ctx.props().lang) }</span>
+                </label>
+                if checked && self.is_loaded(about.id) {
+                    { for pools.map(|(index, pool)| self.kind(index, pool, ctx)) }
+                } else if checked {
+                    { self.awaited(ctx) }
+                }
+            </div>
+        }
+    }
+
+    /// A kind has no title, so one of its questions describes it.
+    fn kind(&self, index: usize, pool: &Pool, ctx: &Context<Self>) -> Html {
+        let lang = ctx.props().lang;
+        let on = ctx.link().callback(move |count| Message::Edit(Edit::Count { pool: index, count }));
+        let label = match pool.kind {
+            GUIDE => say!(lang, "Fixed questions from the teacher guide", "教师指南中的固定题目"),
+            _ => say!(lang, "Like “{}”", "例如“{}”", pool.entries[0].item(lang).summary),
+        };
+        html! {
+            <label class="exam__kind" data-kind={pool.kind}>
+                { select("count", numbers(0..=self.exam.count_max(pool)), self.exam.count(pool), on) }
+                <span>{ label }</span>
+            </label>
+        }
+    }
+}

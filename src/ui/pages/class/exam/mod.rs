@@ -1,0 +1,263 @@
+//! The editor of an exam. The exam is kept in the page's address, and under *My courses*.
+
+mod exports;
+mod form;
+mod preview;
+
+use crate::exams::moodle::{self, Scope};
+use crate::exams::paper::{self, Paper, Part};
+use crate::exams::{ADDRESS, Catalog, Exam, GUIDE};
+use crate::i18n::Lang;
+use crate::lessons::{self, Section};
+use crate::session::About;
+use crate::sim::Random;
+use crate::strings::{CourseStrings, Strings};
+use crate::ui::browser::documents::documents;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::browser::{classroom_url, download, site_url};
+use crate::ui::model::my_courses::links::SavedLinks;
+use crate::ui::model::teach::names_course;
+use crate::ui::pages::lesson_prose;
+use gloo_timers::callback::Timeout;
+use practice::Practice;
+use yew::prelude::*;
+
+static STYLE: &str = include_str!("../../../../../static/exam.css");
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// It is read once. An empty one begins a new exam.
+    pub query: String,
+    pub lang: Lang,
+}
+
+pub struct ExamEditor {
+    exam: Exam,
+    /// Why the address could not be read.
+    error: Option<String>,
+    catalog: Catalog,
+    /// The ticked lessons. One may have no questions in the exam.
+    lessons: Vec<&'static About>,
+    has_failed_fetch: bool,
+    /// What the preview shows. Printing takes all versions of that part.
+    part: Part,
+    version: usize,
+    is_print_due: bool,
+    /// The row that was replaced last, to tell a screen reader.
+    replaced: Option<usize>,
+    random: Random,
+}
+
+/// A lesson's practice, and its prose in both languages.
+type Material = (Option<&'static Practice>, [&'static [Section]; 2]);
+
+#[derive(Clone)]
+pub enum Message {
+    Retry,
+    AddLesson(&'static About),
+    Fetched(&'static About, Option<Material>),
+    Edit(Edit),
+    ShowVersion(usize),
+    ShowPart(Part),
+    Print(Part),
+    SavePaper(Part),
+    SaveBank(Scope),
+    HandOut,
+}
+
+#[derive(Clone)]
+pub enum Edit {
+    Title(String),
+    Language(Lang),
+    Versions(usize),
+    /// `pool` is an index in the catalog.
+    Count {
+        pool: usize,
+        count: usize,
+    },
+    Replace {
+        row: usize,
+    },
+    /// Takes one question of each kind of a lesson's practice, or else one from its guide.
+    StartLesson(&'static str),
+    RemoveLesson(&'static str),
+}
+
+async fn fetch(lesson: &'static str) -> Option<Material> {
+    let practice = match lessons::practice::fetch(lesson) {
+        Some(fetch) => Some(fetch.await.ok()?),
+        None => None,
+    };
+    let [first, second] = Lang::ALL.map(|lang| lesson_prose::fetch(lesson, true, lang));
+    Some((practice, [first.await?.0, second.await?.0]))
+}
+
+fn site() -> String {
+    classroom_url::for_others(&site_url::site())
+}
+
+impl ExamEditor {
+    fn paper<'a>(&'a self, part: Part, site: &'a str) -> Paper<'a> {
+        Paper { exam: &self.exam, catalog: &self.catalog, part, site }
+    }
+
+    fn is_ticked(&self, lesson: &str) -> bool {
+        self.lessons.iter().any(|about| about.id == lesson)
+    }
+
+    fn is_loaded(&self, lesson: &str) -> bool {
+        self.catalog.pools.iter().any(|pool| pool.about.id == lesson)
+    }
+
+    fn fetch_missing(&mut self, ctx: &Context<Self>) {
+        self.has_failed_fetch = false;
+        for about in self.lessons.iter().copied().filter(|about| !self.is_loaded(about.id)) {
+            ctx.link().send_future(async move { Message::Fetched(about, fetch(about.id).await) });
+        }
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        let Self { exam, catalog, random, .. } = self;
+        let before = exam.query();
+        self.replaced = None;
+        match edit {
+            Edit::Title(title) => exam.set_title(&title),
+            Edit::Language(lang) => exam.lang = lang,
+            Edit::Versions(versions) => exam.set_versions(versions, catalog, random),
+            Edit::Count { pool, count } => exam.set_count(&catalog.pools[pool], count, random),
+            Edit::Replace { row } => {
+                exam.replace(row, catalog, random);
+                self.replaced = Some(row);
+            }
+            Edit::StartLesson(lesson) => {
+                for pool in catalog.pools.iter().filter(|pool| pool.about.id == lesson) {
+                    if pool.kind != GUIDE || !exam.lessons().contains(&lesson) {
+                        exam.set_count(pool, 1, random);
+                    }
+                }
+            }
+            Edit::RemoveLesson(lesson) => {
+                exam.rows.retain(|row| row.lesson != lesson);
+                self.lessons.retain(|about| about.id != lesson);
+            }
+        }
+        self.version = self.version.min(exam.versions - 1);
+        site_url::replace(&[ADDRESS, &exam.query()].concat());
+        SavedLinks::exams(documents()).save_edit(&before, &exam.query());
+    }
+
+    /// Saves the exam as final, so that a later edit cannot take away the key of what students got.
+    fn hand_out(&self) {
+        SavedLinks::exams(documents()).hand_out(&self.exam.query());
+    }
+
+    fn save(&self, name: &str, text: &str) {
+        self.hand_out();
+        download::save(name, text);
+    }
+
+    /// What stands in the place of a lesson that has not come yet.
+    fn awaited(&self, ctx: &Context<Self>) -> Html {
+        let strings = Strings::of(ctx.props().lang);
+        html! {
+            if self.has_failed_fetch {
+                <p class="notice notice--bad" role="alert">{ strings.lab_missing }</p>
+                <p><button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Retry)}>{ strings.try_again }</button></p>
+            } else {
+                <p class="quiet" role="status">{ strings.lab_coming }</p>
+            }
+        }
+    }
+}
+
+impl Component for ExamEditor {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let Props { query, lang } = ctx.props();
+        let (exam, error) = match Exam::read(query, *lang) {
+            Ok(exam) => (exam, None),
+            Err(why) => (Exam::new(*lang), names_course(query).then_some(why)),
+        };
+        let mut editor = Self {
+            lessons: lessons::abouts().iter().copied().filter(|about| exam.lessons().contains(&about.id)).collect(),
+            exam,
+            error,
+            catalog: Catalog::default(),
+            has_failed_fetch: false,
+            part: Part::Questions,
+            version: 0,
+            is_print_due: false,
+            replaced: None,
+            random: Random::stream(js_sys::Math::random().to_bits(), 0),
+        };
+        editor.fetch_missing(ctx);
+        editor
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Retry => self.fetch_missing(ctx),
+            Message::AddLesson(about) => {
+                self.lessons.push(about);
+                if self.is_loaded(about.id) { self.edit(Edit::StartLesson(about.id)) } else { self.fetch_missing(ctx) }
+            }
+            Message::Fetched(about, _) if self.is_loaded(about.id) => return false,
+            Message::Fetched(_, None) => self.has_failed_fetch = true,
+            Message::Fetched(about, Some((practice, prose))) => {
+                self.catalog.add(about, practice, prose);
+                if self.is_ticked(about.id) && !self.exam.lessons().contains(&about.id) {
+                    self.edit(Edit::StartLesson(about.id));
+                }
+            }
+            Message::Edit(edit) => self.edit(edit),
+            Message::ShowVersion(version) => self.version = version,
+            Message::ShowPart(part) => self.part = part,
+            Message::Print(part) => {
+                self.part = part;
+                self.hand_out();
+                self.is_print_due = true;
+            }
+            Message::SavePaper(part) => {
+                let name = if part == Part::Key { "netsplit-exam-key.html" } else { "netsplit-exam.html" };
+                self.save(name, &self.paper(part, &site()).file());
+            }
+            Message::SaveBank(scope) => {
+                self.save("netsplit-moodle.xml", &moodle::file(&self.exam, &self.catalog, scope))
+            }
+            Message::HandOut => self.hand_out(),
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if core::mem::take(&mut self.is_print_due) {
+            // The dialog blocks, so Yew finishes its work first.
+            Timeout::new(0, || _ = web_sys::window().map(|window| window.print())).forget();
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let lang = ctx.props().lang;
+        if self.exam.lessons().into_iter().any(|lesson| self.is_ticked(lesson) && !self.is_loaded(lesson)) {
+            return self.awaited(ctx);
+        }
+        if let Some(why) = self.error.clone().or_else(|| self.catalog.check(&self.exam, lang).err()) {
+            return html! {
+                <>
+                    <p class="notice notice--bad" role="alert">{ why }</p>
+                    <p><a class="btn" href={ADDRESS}>{ CourseStrings::of(lang).new_exam }</a></p>
+                </>
+            };
+        }
+        html! {
+            <div class="exam">
+                <Sheet css={paper::STYLE} />
+                <Sheet css={STYLE} />
+                { self.form(ctx) }
+                <div class="exam__result">{ self.exports(ctx) }{ self.preview(ctx) }</div>
+            </div>
+        }
+    }
+}
