@@ -75,8 +75,11 @@ impl Question {
 /// What a node handled, such as "vote for me". `None` for a record that ran no handler.
 pub fn event_title(reader: RunReader, record: RecordHead, content: &Told<'_>, lang: Lang) -> Option<String> {
     Some(match content {
-        Told::Delivered(..) => reader.label(record.id, lang)?.0.verb,
-        Told::Fired(_, timer) => say!(lang, "timer: {}", "到期：{}", timer.trim_end_matches(" timer")),
+        // What follows a dot leads up to a value on the stage, as in "promise 6.2 · has".
+        Told::Delivered(..) => reader.label(record.id, lang)?.0.verb.split(" · ").next()?.to_owned(),
+        Told::Fired(_, timer) => {
+            say!(lang, "timer: {}", "到期：{}", timer.trim_end_matches(" timer").trim_start_matches("timer for "))
+        }
         Told::Booted(_) if record.cause.is_some() => say!(lang, "you restart", "你重启了"),
         Told::Booted(_) => say!(lang, "you start", "你启动了"),
         Told::Input(Input::Request(..), _) => say!(lang, "a user's request", "用户的请求"),

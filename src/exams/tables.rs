@@ -26,8 +26,6 @@ fn event(question: &Question) -> Option<String> {
     reader.records().rev().filter(|it| it.node == Some(question.marked.me)).find_map(|record| {
         let content = reader.content(record.id, lang)?;
         let title = event_title(reader, record, &content, lang)?;
-        // What follows the dot leads up to a value on the stage, as in "promise 6.2 · has".
-        let title = title.split(" · ").next()?;
         Some(match content {
             Told::Delivered(from, ..) => say!(lang, "From {}: {title}", "来自 {}：{title}", reader.name(from)),
             _ => say!(lang, "Event ({title})", "事件（{title}）"),

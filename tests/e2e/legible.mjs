@@ -62,7 +62,8 @@ export function measure() {
     pins: pins.map((it) => it.textContent).sort(),
     sentences: document.querySelectorAll('.story__step .sentences li, .playground .caused__told').length,
     controls: controls.length,
-    logControls: controls.filter((it) => it.matches('[data-role=show-logs], [data-role=logs] input[type=range]')).length,
+    // Only some lessons have a table of logs, or the tab Practice.
+    ownControls: controls.filter((it) => it.matches('[data-role=show-logs], [data-role=logs] input[type=range], #tab-practice')).length,
     canContinue: controls.includes(document.querySelector('.story__onward:enabled')),
     kinds: [...new Set(texts.map((it) => it.classList[0] ?? it.parentElement.classList[0]))],
     isBesidePicture: Boolean(document.querySelector('.logs--main, .main-chart')),
@@ -77,7 +78,7 @@ export function flaws(seen, screen, zones) {
     ...(zones ? seen.overlaps : []),
     seen.letters < screen.letters - 0.01 && `letters of ${seen.letters} px`,
     seen.nameless > 0 && 'a node without a noun',
-    seen.controls - seen.logControls > screen.controls && `${seen.controls} controls`,
+    seen.controls - seen.ownControls > screen.controls && `${seen.controls} controls`,
     zones && (seen.sentences === 0 || String(seen.pins) !== String(numbers)) && `pins ${seen.pins} for ${seen.sentences} sentences`,
     !zones && seen.pins.length > 0 && `pins ${seen.pins} without zones`,
     !screen.isPresented && !seen.canContinue && 'Continue is out of reach',

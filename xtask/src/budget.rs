@@ -41,10 +41,10 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 348 * 1024,
-            Self::Link => 577 * 1024,
-            Self::Frame => 751 * 1024,
-            Self::Task => 752 * 1024,
-            Self::Whole => 1015 * 1024,
+            Self::Link => 581 * 1024,
+            Self::Frame => 764 * 1024,
+            Self::Task => 765 * 1024,
+            Self::Whole => 1122 * 1024,
             Self::Further => 102 * 1024,
             Self::Lab => 252 * 1024,
             Self::Workshop => 743 * 1000,

@@ -77,8 +77,8 @@ impl Kind for Truncate {
                 );
                 let question = say!(
                     lang,
-                    "It names its last record of epoch {last} or earlier, so you must cut at least what follows that offset. {question}",
-                    "它给出了自己在纪元 {last} 或更早的最后一条记录，因此至少要截掉该偏移量之后的部分。{question}"
+                    "It names its last record of epoch {last} or earlier, so you must cut at least what follows that offset. Keep all that may still match. {question}",
+                    "它给出了自己在纪元 {last} 或更早的最后一条记录，因此至少要截掉该偏移量之后的部分。仍可能一致的记录都要保留。{question}"
                 );
                 let record = match offset {
                     0 => vec![Value::words(lang.pick("none (offset 0)", "没有（偏移量 0）"))],

@@ -71,8 +71,8 @@ impl Kind for Coordinator {
             Event::Timeout => say!(lang, "The time for the banks' replies is up.", "等待银行答复已超时。"),
         };
         let question = lang.pick(
-            "You run two-phase commit. You ask for the votes only once, decide as early as you can, and tell every bank. What do you do now?",
-            "你执行两阶段提交：只征集一次投票，尽早做出决定，并通知每家银行。现在你怎么做？",
+            "You run two-phase commit. You ask for the votes only once, decide as early as you can, and make sure that every bank hears of a commit. An abort goes to all banks too. What do you do now?",
+            "你执行两阶段提交：只征集一次投票，尽早做出决定，并确保每家银行都得知提交。中止也会发给所有银行。现在你怎么做？",
         );
         let label = match self.record {
             Some(_) => lang.pick("acknowledged by", "已确认"),

@@ -88,7 +88,7 @@ impl Kind for Voter {
             .role(lang.pick("voter", "表决器"))
             .state(Field::words("modules", lang.pick("modules", "模块数"), self.modules))
             .state(Field::words("input", lang.pick("latest input", "最新输入"), format!("#{}", self.input)))
-            .state(Field::new("counted", lang.pick("counted", "已计入"), counted))
+            .state(Field::new("counted", lang.pick("its votes so far", "它已有的票"), counted))
             .option(OUTPUT, lang.pick("Output a value", "输出一个值"))
             .option(WAIT, lang.pick("Wait for more answers", "等待更多答案"))
             .option(GIVE_UP, lang.pick("Report that there is no majority", "报告没有多数"))
