@@ -92,7 +92,7 @@ super::tables! {
     left_out: "This version of the site does not know these parts of the course: {0}. They are left out of the link and the marks on this page. Your original link is unchanged.",
         "当前版本的网站不认识课程安排中的这些内容：{0}。本页的链接和成绩都不包含它们。你原来的链接不受影响。";
     to_grade: "The course to grade", "要批改的课程安排";
-    choose: "Choose one of your courses…", "选择你的课程安排……";
+    choose: "None of your courses", "不选择你的课程安排";
 
     // The file
     kept_here: "Your work is kept in this browser only. Safari deletes it after seven days of use without a visit here. {0}",

@@ -15,6 +15,7 @@ super::tables! {
     passed: "You have passed. Hand the quiz in from the course’s page, or your teacher will not get it.", "你已通过测验。请到课程安排页面提交，否则老师收不到。";
     passed_in_lms: "You have passed, and earned the point.", "你已通过测验，得到了这一分。";
     failed: "You need nine right answers. The next attempt has other questions.", "需要答对九道题。下一次作答会换一批题目。";
+    cannot_pass: "You can no longer pass this attempt. You can try again after its last question.", "这次作答已无法通过。答完最后一题后可以重做。";
     again: "Try again", "再做一次";
     moved_on: "This quiz has changed in another tab, so your last press did not count.", "这个测验在另一个标签页中有了变化，所以你刚才的操作没有生效。";
     unkept: "This browser refuses to store your answers. Finish and hand in before you reload or close this page.", "浏览器拒绝保存你的作答。请先做完并提交，再刷新或关闭本页。";

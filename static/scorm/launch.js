@@ -162,8 +162,10 @@ const storage = {
   },
   setItem(/** @type {string} */ key, /** @type {string} */ value) {
     const lesson = SOLVED.exec(key)?.[1];
-    if (ATTEMPT.test(key) && ledger.keepAttempt(key, value)) kept.delete(key);
-    else if (!lesson) kept.set(key, value);
+    if (ATTEMPT.test(key)) {
+      // As when a browser's storage refuses: the page holds the answers, and warns the student.
+      if (!ledger.keepAttempt(key, value)) throw new Error('The answers cannot be kept.');
+    } else if (!lesson) kept.set(key, value);
     const tasks = lesson ? value.split(' ').map((task) => task.split('=')) : [];
     if (tasks.filter(([id, run = '']) => ledger.solve(`${lesson}/${id}`, run)).length > 0) deliver();
     if (key === 'netsplit.lang' && lms.set('cmi.student_preference.language', value)) lms.commit();

@@ -3,7 +3,7 @@
 use super::page::{Props, random_seed, use_keys_and_focus};
 use super::question::{QuestionView, back_button, progress};
 use super::summary::missed_cases;
-use crate::homework::quiz::{AnswerSheet, QUESTIONS, Quiz};
+use crate::homework::quiz::{AnswerSheet, PASS_MARK, QUESTIONS, Quiz};
 use crate::i18n::{Lang, fill};
 use crate::questions::Question;
 use crate::strings::{PracticeStrings, QuizStrings};
@@ -125,7 +125,14 @@ fn AttemptView(AttemptProps { page, state, set }: &AttemptProps) -> Html {
     let Some((question, turn)) = (*question).as_ref().zip(round.turn()) else {
         return result(page, state, &on_press, lang);
     };
-    let banner = banner(page, state, lang);
+    let wrong = round.turns().iter().filter(|it| it.is_right == Some(false)).count();
+    let cannot_pass = !state.is_review && wrong > QUESTIONS - PASS_MARK;
+    let banner = html! {
+        <>
+            { banner(page, state, lang) }
+            if cannot_pass { <div class="notice" role="status">{ QuizStrings::of(lang).cannot_pass }</div> }
+        </>
+    };
     QuestionView { question, turn, round, tab, banner, on_press: &on_press, strings: PracticeStrings::of(lang) }.draw()
 }
 

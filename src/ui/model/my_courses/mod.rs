@@ -15,7 +15,7 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::strings::{CourseStrings, StoryStrings};
 use document::{Document, Kind, read_course};
-use links::{SavedLink, SavedLinks, stored};
+use links::{SavedLink, stored};
 
 /// A stored document. It stays text, so that one of a later release can still be listed, saved and deleted.
 #[derive(Clone, PartialEq, Debug)]
@@ -80,7 +80,13 @@ pub fn full(lang: Lang) -> String {
 /// one makes its own from `key`, so that a run for one week does not count for the next.
 pub fn next_course(documents: &Documents, key: String) -> Syllabus {
     let mut next = Syllabus::default();
-    if let Some(last) = SavedLinks::courses(documents).all().filter_map(|link| read_course(&link.query).ok()).last() {
+    // A course that was only pasted in to be graded may be a colleague's.
+    let courses = documents.all(List::Courses).filter_map(|(slot, text)| {
+        let link = SavedLink::read(&text);
+        let is_own = link.is_draft || documents.dates(&List::Courses.id(slot)).handed_out_ms.is_some();
+        Some((is_own, read_course(&link.query).ok()?))
+    });
+    if let Some((_, last)) = courses.max_by_key(|(is_own, _)| *is_own) {
         next.instructions = last.instructions;
         next.course.lang = last.course.lang;
         next.key = last.key.and(Some(key));

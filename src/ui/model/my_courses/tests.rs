@@ -129,6 +129,8 @@ fn a_new_course_has_the_settings_of_the_last_but_other_seeds() {
         SavedLinks::courses(&page).hand_out(last);
         assert_eq!(next_course(&page, "new".to_owned()).query(), next);
     }
+    SavedLinks::courses(&page).save_final("do=Pasted&l=locks&v=1");
+    assert_eq!(next_course(&page, "new".to_owned()).query(), "do=Monday&l=&v=1");
 }
 
 #[test]

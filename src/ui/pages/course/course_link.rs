@@ -3,6 +3,7 @@
 use super::edited_course::Editing;
 use super::fields::{TOO_LONG, is_too_long};
 use super::lesson_editor::withheld_stories;
+use super::my_courses::summary::course_details;
 use super::workload::Workload;
 use crate::i18n::Lang;
 use crate::strings::{CourseStrings, LabStrings, Strings};
@@ -32,6 +33,7 @@ pub fn panel(Editing { course, hand_out, .. }: &Editing, workload: &Workload, pa
             <section class="beside__result teach__link" aria-labelledby="teach-result">
                 <h2 id="teach-result">{ lab.teach_result }</h2>
                 if has_link {
+                    <p class="teach__contents">{ course_details(syllabus, lang) }</p>
                     { workload.summary(syllabus, lang) }
                     // The course's own page counts too, since its address is the link.
                     <HandOut class="beside__row" on_taken={hand_out}>{ copy }<a class="btn" href={hash.clone()}>{ lab.teach_open }</a></HandOut>

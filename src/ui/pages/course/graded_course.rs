@@ -23,20 +23,37 @@ use yew::prelude::*;
 
 thread_local! {
     /// The query of the course that was graded last. The hand-ins outlast a look at another view, so their course must too.
-    static LAST_GRADED: RefCell<String> = const { RefCell::new(String::new()) };
+    /// It is empty if the teacher chose to grade without a course.
+    static LAST_GRADED: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// The course of the address, or else the one graded last, or else the only one that was handed out.
+fn initial_query(lang: Lang) -> String {
+    let only_handed_out = || {
+        let mut courses = MyCourses::new(documents(), lang).items(Kind::Course);
+        courses.retain(|course| !course.is_draft);
+        courses.pop().filter(|_| courses.is_empty()).map(|course| course.text)
+    };
+    let asked = Some(asked_query()).filter(|it| names_course(it));
+    asked.or_else(|| LAST_GRADED.with_borrow(Option::clone)).or_else(only_handed_out).unwrap_or_default()
 }
 
 #[component]
 pub fn Grade(props: &teach::Props) -> Html {
     let (lang, lab) = (props.lang, LabStrings::of(props.lang));
     use_other_tabs();
-    let query = use_state(|| Some(asked_query()).filter(|it| names_course(it)).unwrap_or_else(|| LAST_GRADED.take()));
+    let query = use_state(|| initial_query(lang));
     use_effect_with((*query).clone(), |query| {
         site_url::replace(&View::Grade.address(query));
-        LAST_GRADED.set(query.clone());
+        if !query.is_empty() {
+            LAST_GRADED.set(Some(query.clone()));
+        }
     });
     let course = EditedCourse::read(&query);
-    let open = Callback::from(move |chosen| query.set(chosen));
+    let open = Callback::from(move |chosen: String| {
+        LAST_GRADED.set(Some(chosen.clone()));
+        query.set(chosen);
+    });
     let coming = use_chunks(&[chunks::CLASS_CHUNK]);
     html! {
         <>

@@ -65,10 +65,14 @@ pub async fn take(file: &Homework) -> Taken {
             let _ = Chunk::Whole(lesson).fetch().await;
         }
         let entry = chunks::entry(lesson);
+        let has_questions = match crate::lessons::practice::fetch(lesson) {
+            Some(fetch) if entry.is_some() && theirs.iter().any(|it| is_quiz(&it.id)) => fetch.await.is_ok(),
+            _ => false,
+        };
         let tasks = entry.map_or_else(Vec::new, |entry| (entry.tasks)());
         let (known, other): (Vec<_>, Vec<_>) = theirs.iter().cloned().partition(|solved| {
             tasks.contains(&&*solved.id)
-                || is_quiz(&solved.id)
+                || has_questions && is_quiz(&solved.id)
                 || lesson == briefs::LESSON && briefs::is_brief(&solved.id)
         });
         taken.left_out += other.len();

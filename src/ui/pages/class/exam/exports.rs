@@ -34,8 +34,8 @@ impl ExamEditor {
                 </div>
                 <h2>{ lang.pick("For Moodle", "Moodle 题库") }</h2>
                 <div class="beside__row">
-                    { button("save-bank", say!(lang, "Save these questions ({chosen})", "保存所选题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
-                    { button("save-pools", say!(lang, "Save all of their kinds ({all})", "保存所选题型的全部题目（{all}）"), Message::SaveBank(Scope::WholePools)) }
+                    { button("save-bank", say!(lang, "Save all versions’ questions ({chosen})", "保存各套试卷的题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
+                    { button("save-pools", say!(lang, "Save the whole pools ({all})", "保存所选题型的完整题库（{all}）"), Message::SaveBank(Scope::WholePools)) }
                     <small class="quiet">{ lang.pick(
                         "Import the file into a question bank, as Moodle XML. We have not yet tried that in a real Moodle.",
                         "请以 Moodle XML 格式把文件导入题库。我们还没有在真实的 Moodle 中试过。",

@@ -53,6 +53,10 @@ impl ExamEditor {
                     </label>
                 </div>
                 <p role="status">{ say!(lang, "Questions: {} of at most {}", "已选 {} 道题，最多 {} 道", exam.rows.len(), QUESTIONS_MAX) }</p>
+                <p class="quiet">{ lang.pick(
+                    "Students can see these same questions with their answers, in Practice, quizzes or the teacher guides.",
+                    "学生可以在练习、测验或教师指南中看到同样的题目及其答案。",
+                ) }</p>
                 { group(true, lang.pick("Lessons with questions from real runs", "题目取自真实运行的课")) }
                 { group(false, lang.pick("Lessons with fixed questions only", "只有固定题目的课")) }
             </div>

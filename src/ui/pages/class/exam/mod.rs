@@ -18,6 +18,7 @@ use crate::ui::browser::{classroom_url, download, site_url};
 use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::teach::names_course;
 use crate::ui::pages::lesson_prose;
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use practice::Practice;
 use yew::prelude::*;
@@ -46,6 +47,8 @@ pub struct ExamEditor {
     /// The row that was replaced last, to tell a screen reader.
     replaced: Option<usize>,
     random: Random,
+    /// The browser's own Print hands the exam out too.
+    _printing: Option<EventListener>,
 }
 
 /// A lesson's practice, and its prose in both languages.
@@ -180,6 +183,10 @@ impl Component for ExamEditor {
             Ok(exam) => (exam, None),
             Err(why) => (Exam::new(*lang), names_course(query).then_some(why)),
         };
+        let link = ctx.link().clone();
+        let listen = |window: web_sys::Window| {
+            EventListener::new(&window, "beforeprint", move |_| link.send_message(Message::HandOut))
+        };
         let mut editor = Self {
             lessons: lessons::abouts().iter().copied().filter(|about| exam.lessons().contains(&about.id)).collect(),
             exam,
@@ -191,6 +198,7 @@ impl Component for ExamEditor {
             is_print_due: false,
             replaced: None,
             random: Random::stream(js_sys::Math::random().to_bits(), 0),
+            _printing: web_sys::window().map(listen),
         };
         editor.fetch_missing(ctx);
         editor
@@ -224,8 +232,13 @@ impl Component for ExamEditor {
                 self.save(name, &self.paper(part, &site()).file());
             }
             Message::SaveBank(scope) => {
-                self.save("netsplit-moodle.xml", &moodle::file(&self.exam, &self.catalog, scope))
+                let name = match scope {
+                    Scope::Chosen => "netsplit-moodle.xml",
+                    Scope::WholePools => "netsplit-moodle-pools.xml",
+                };
+                self.save(name, &moodle::file(&self.exam, &self.catalog, scope))
             }
+            Message::HandOut if self.exam.rows.is_empty() => {}
             Message::HandOut => self.hand_out(),
         }
         true

@@ -101,8 +101,8 @@ pub(super) fn Row(props: &Props) -> Html {
                     { props.menu(state.setter()) }
                 </div>
             }
-            if *state == State::Copied && item.kind == Kind::Exam {
-                <p class="notice" role="status">{ lang.pick("This link opens the key too, so do not give it to students.", "这个链接也能打开参考答案，请不要发给学生。") }</p>
+            if link.is_some() && item.kind == Kind::Exam {
+                <p class={if *state == State::Copied { "notice" } else { "quiet" }}>{ lang.pick("This link opens the key too, so do not give it to students.", "这个链接也能打开参考答案，请不要发给学生。") }</p>
             }
             if let (State::Copied, Some(link)) = (&*state, &link) { { classroom_url::note(Strings::of(lang), link) } }
         </li>

@@ -46,7 +46,7 @@ fn exam_details(exam: &Exam, lang: Lang) -> String {
     format!("{} · {questions}{comma}{versions}", Vec::from_iter(titles).join(comma))
 }
 
-fn course_details(syllabus: &Syllabus, lang: Lang) -> String {
+pub fn course_details(syllabus: &Syllabus, lang: Lang) -> String {
     let (strings, comma) = (CourseStrings::of(lang), LabStrings::of(lang).comma);
     if syllabus.is_empty() {
         return strings.no_lesson.to_owned();
