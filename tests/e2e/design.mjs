@@ -232,6 +232,9 @@ export default {
     await page.getByRole('link', { name: 'Go to handing in' }).waitFor();
     await page.getByRole('link', { name: 'Teach', exact: true }).click();
     await page.getByRole('link', { name: 'Grade', exact: true }).click();
+    await page.getByText('Its tasks: 1.').waitFor();
+    await page.getByLabel('The course to grade').selectOption('');
+    await page.getByText('Without a course, every task').waitFor();
     await page.getByRole('button', { name: 'Use the course that you opened last' }).click();
     await page.getByText('Its tasks: 1.').waitFor();
     await role(page, 'grading').waitFor();

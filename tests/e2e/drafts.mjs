@@ -37,6 +37,30 @@ export default {
     assert.deepEqual(await names(page), ['Week 10', 'Week 9', 'Week 3: 重试', 'Week 9: 指向', '出租车']);
   },
 
+  async 'Grade chooses a course by itself only if exactly one was handed out'(visits) {
+    const page = await withStored(visits, {}, '#/teach?l=locks&v=1');
+    const handOut = async () => {
+      await page.getByRole('link', { name: 'Open the course' }).dispatchEvent('contextmenu');
+      await page.getByText('This version is saved').waitFor();
+    };
+    const gradeSays = async (words) => {
+      const tab = await secondTab(page, '#/teach/grade');
+      await tab.getByText(words).waitFor();
+      await tab.close();
+    };
+    const writeDraft = async (title) => {
+      await page.locator('[data-role=title]').fill(title);
+      await page.getByText('as a draft').waitFor();
+    };
+    await writeDraft('First');
+    await gradeSays('Without a course, every task');
+    await handOut();
+    await writeDraft('Second');
+    await gradeSays('The marks are for the course “First”');
+    await handOut();
+    await gradeSays('Without a course, every task');
+  },
+
   async 'a course stays as it was handed out, however its link was taken'(visits) {
     const page = await withStored(visits, {}, '#/teach?l=locks&v=1');
     const link = page.getByRole('link', { name: 'Open the course' });
