@@ -36,6 +36,7 @@ mod listed;
 mod newer_acts;
 mod partitions;
 mod playground;
+mod positional_macros;
 mod prose;
 mod published;
 #[rustfmt::skip]

@@ -7,10 +7,12 @@ const FILE_LINES_MAX: usize = 600;
 const FUNCTION_LINES_MAX: usize = 70;
 /// Outside its protocol, a lesson's longest functions are lists of texts in two languages.
 const LESSON_FUNCTION_LINES_MAX: usize = 115;
+/// A table of messages or notes is one exhaustive `match`, which cannot be split.
+const TABLE_LINES_MAX: usize = 160;
 
 const FILE: &str = "a file has one subject and at most 600 lines: look for the second subject";
-const FUNCTION: &str =
-    "a function fits a screen, at most 70 lines, or 115 for a lesson's texts: give a part of it a name";
+const FUNCTION: &str = "a function fits a screen, at most 70 lines, or 115 for a lesson's texts and 160 for its tables: \
+    give a part of it a name";
 
 pub fn breaches(source: &Source) -> Vec<Breach> {
     let mut all = Vec::new();
@@ -28,6 +30,10 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
     for (name, from, until) in functions(&source.code) {
         let (first, last) = (source.line(from), source.line(until.min(source.code.len() - 1)));
         let lines = last - first + 1;
+        let is_table = ["messages! {", "notes! {"]
+            .iter()
+            .any(|table| source.code[from..].find(table).is_some_and(|at| from + at < until));
+        let lines_max = if is_of_lesson && is_table { TABLE_LINES_MAX } else { lines_max };
         if lines > lines_max {
             all.push(Breach {
                 path: source.path.to_owned(),
@@ -90,6 +96,9 @@ mod tests {
         let breaches_in = |path, lines| breaches(&Source::new(path, &function(lines))).len();
         assert_eq!(breaches_in("lessons/raft/src/protocol/log.rs", 72), 1);
         assert_eq!([114, 116].map(|lines| breaches_in("lessons/raft/src/tasks.rs", lines)), [0, 1]);
+        let table = |lines| function(lines).replacen("a(", "notes! {} a(", 1);
+        let breaches_of_table = |lines| breaches(&Source::new("lessons/raft/src/words.rs", &table(lines))).len();
+        assert_eq!([160, 162].map(breaches_of_table), [0, 1]);
     }
 
     #[test]

@@ -19,5 +19,7 @@ pub mod register;
 pub mod scene;
 pub mod session;
 
+#[doc(hidden)]
+pub use compat::positional::question;
 pub use engine;
 pub use parts::*;

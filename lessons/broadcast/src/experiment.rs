@@ -5,17 +5,20 @@ use crate::protocol::{Broadcast, Order, Request, Spread};
 use engine::i18n::Text;
 use engine::protocols::variants::Variants;
 use engine::sim::{Latency, LinkSettings, Micros, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param};
 
 #[rustfmt::skip]
 static DELAYS: [Param; 2] = [
-    param!("least_ms", 0..=100 "ms", 10, "Least delay (d)", "最小延迟（d）",
-        "Every message takes at least this long.", "每条消息至少需要这么久。"),
-    param!("tail_ms", 10..=200 "ms", 50, "Further delay, mean (m)", "额外延迟的均值（m）",
-        "This part is exponential, and independent for each message.", "这部分服从指数分布，各消息相互独立。"),
+    param!("least_ms", 0..=100 "ms", default: 10,
+        label: ("Least delay (d)", "最小延迟（d）"),
+        help: ("Every message takes at least this long.", "每条消息至少需要这么久。")),
+    param!("tail_ms", 10..=200 "ms", default: 50,
+        label: ("Further delay, mean (m)", "额外延迟的均值（m）"),
+        help: ("This part is exponential, and independent for each message.", "这部分服从指数分布，各消息相互独立。")),
 ];
 
 #[rustfmt::skip]
@@ -27,14 +30,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &DELAYS,
     points: |_| vec![0.0, 10.0, 25.0, 50.0, 75.0, 100.0, 150.0, 200.0],
     series: |_| vec![
-        line(Text::new("FIFO order", "FIFO 顺序"), 5),
-        line(Text::new("causal order", "因果序"), 3),
+        Series { label: Text::new("FIFO order", "FIFO 顺序"), tint: Tint(5) },
+        Series { label: Text::new("causal order", "因果序"), tint: Tint(3) },
     ],
     trial: is_shown_first,
     summary: Summary::Share,
     theory: &[
-        curve(Text::new("the answer arrives first", "回答先到达"), 5, 0, arrives_first),
-        curve(Text::new("never", "从不"), 3, 1, |_, _| Some(0.0)),
+        Theory { label: Text::new("the answer arrives first", "回答先到达"), tint: Tint(5), about: Some(0), value: arrives_first },
+        Theory { label: Text::new("never", "从不"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
     ],
     trials: 2_000,
 }];

@@ -16,62 +16,94 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-relay" "Only the author repeats a post" "只有作者重发"
-        ["spread" = "relay"] breaks "agreement" in 100, shown [] by 1;
-    "seen-expires" "Forgets posts after 2 s" "2 秒后忘记收到过的帖子"
-        ["spread" = "relay", "order" = "none"] breaks "once" in 100, shown ["spread" = "retry"] by 1;
-    "count-in-memory" "Numbers from 1 after a restart" "重启后从 1 重新编号"
-        ["order" = "fifo"] breaks "fifo" in 100, shown [] by 1;
-    "one-pass" "Looks at held posts only once" "暂存的帖子只检查一遍"
-        [] breaks "prompt" in 200, shown [] by 1;
-    "own-sender-only" "Waits only for the author's posts" "只等作者自己的帖子"
-        [] breaks "causal" in 100, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoRelay => {
+        id: "no-relay",
+        label: ("Only the author repeats a post", "只有作者重发"),
+        settings: ["spread" = "relay"],
+        breaks: "agreement",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::SeenExpires => {
+        id: "seen-expires",
+        label: ("Forgets posts after 2 s", "2 秒后忘记收到过的帖子"),
+        settings: ["spread" = "relay", "order" = "none"],
+        breaks: "once",
+        found_within_runs: 100,
+        example_settings: ["spread" = "retry"],
+        example_seed: 1,
+    }
+    Variant::CountInMemory => {
+        id: "count-in-memory",
+        label: ("Numbers from 1 after a restart", "重启后从 1 重新编号"),
+        settings: ["order" = "fifo"],
+        breaks: "fifo",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::OnePass => {
+        id: "one-pass",
+        label: ("Looks at held posts only once", "暂存的帖子只检查一遍"),
+        breaks: "prompt",
+        found_within_runs: 200,
+        example_seed: 1,
+    }
+    Variant::OwnSenderOnly => {
+        id: "own-sender-only",
+        label: ("Waits only for the author's posts", "只等作者自己的帖子"),
+        breaks: "causal",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 6] = [
-    Variant::None,
-    Variant::NoRelay,
-    Variant::SeenExpires,
-    Variant::CountInMemory,
-    Variant::OnePass,
-    Variant::OwnSenderOnly,
-];
-
 built! {
-    "show" {
-        Needed "author" Variant::OthersOnly;
-        Wrong "exact" Variant::ExactVector;
-        Needed "others" Variant::OwnSenderOnly;
-        Idle "own" Variant::SkipsOwnEntry;
-        Needed "again" Variant::OnePass;
+    rule "show" {
+        line "author" => { role: Needed, if_left_out: Variant::OthersOnly }
+        line "exact" => { role: Wrong, if_included: Variant::ExactVector }
+        line "others" => { role: Needed, if_left_out: Variant::OwnSenderOnly }
+        line "own" => { role: Idle, if_included: Variant::SkipsOwnEntry }
+        line "again" => { role: Needed, if_left_out: Variant::OnePass }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 8] = [
-    param!("order", among ["none" "None" "无", "fifo" "FIFO" "FIFO", "causal" "Causal" "因果序", "total" "Total" "全序"],
-        "causal", "Order", "交付顺序",
-        "When a member may show a post that it has received.",
-        "成员收到帖子之后，何时可以显示它。"),
-    param!("spread", among ["once" "Send once" "只发一次", "retry" "The author retries" "作者重发", "relay" "Everyone relays" "人人转发"],
-        "retry", "Spreading", "传播方式",
-        "Who sends a post, and whether it is repeated until it is confirmed.",
-        "由谁发送帖子，以及是否重发到对方确认为止。"),
-    param!("nodes", 3..=5, 3, "Members", "成员数",
-        "Each answers the questions of the member before it.",
-        "每个成员回答前一个成员的问题。"),
+    param!("order",
+        among [
+            "none" => ("None", "无"),
+            "fifo" => ("FIFO", "FIFO"),
+            "causal" => ("Causal", "因果序"),
+            "total" => ("Total", "全序"),
+        ],
+        default: "causal",
+        label: ("Order", "交付顺序"),
+        help: ("When a member may show a post that it has received.", "成员收到帖子之后，何时可以显示它。")),
+    param!("spread",
+        among [
+            "once" => ("Send once", "只发一次"),
+            "retry" => ("The author retries", "作者重发"),
+            "relay" => ("Everyone relays", "人人转发"),
+        ],
+        default: "retry",
+        label: ("Spreading", "传播方式"),
+        help: (
+            "Who sends a post, and whether it is repeated until it is confirmed.",
+            "由谁发送帖子，以及是否重发到对方确认为止。",
+        )),
+    param!("nodes", 3..=5, default: 3,
+        label: ("Members", "成员数"),
+        help: ("Each answers the questions of the member before it.", "每个成员回答前一个成员的问题。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!(latency 1..=1_000, 50),
-    param!("retry_ms", 100..=5_000 "ms", 600, "Repeat after", "重发间隔",
-        "How long a member waits for a confirmation.",
-        "成员等待确认的时间。"),
-    param!("answer_ms", 0..=5_000 "ms", 0, "Answer after", "回答用时",
-        "How long a member takes to answer a question.",
-        "成员回答一个问题所需的时间。"),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!(latency 1..=1_000, default: 50),
+    param!("retry_ms", 100..=5_000 "ms", default: 600,
+        label: ("Repeat after", "重发间隔"),
+        help: ("How long a member waits for a confirmation.", "成员等待确认的时间。")),
+    param!("answer_ms", 0..=5_000 "ms", default: 0,
+        label: ("Answer after", "回答用时"),
+        help: ("How long a member takes to answer a question.", "成员回答一个问题所需的时间。")),
     param!("rule", built of RULES),
 ];
 
@@ -99,7 +131,7 @@ impl Lesson for This {
             order: chosen.place("order", &[Order::None, Order::Fifo, Order::Causal, Order::Total]),
             retry: chosen.ms("retry_ms"),
             answer_delay: chosen.ms("answer_ms"),
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
@@ -113,7 +145,7 @@ impl Lesson for This {
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let Broadcast { spread, order, .. } = Self::protocol(params);
-        match NAMED.get(value as usize).filter(|_| key == "variant") {
+        match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
             Some(Variant::NoRelay) => spread == Spread::Relay,
             Some(Variant::OnePass) => matches!(order, Order::Fifo | Order::Causal),
             Some(Variant::OwnSenderOnly) => order == Order::Causal,

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Fact, NodeKind, NodeTable, Pictogram, Piece, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{joined, layouts, row};
+use kit::{disk_row, joined, layouts, row};
 
 /// The State tab lists this many of a chat's last entries.
 const LISTED_MAX: usize = 20;
@@ -96,10 +96,10 @@ fn rows(world: &World<Broadcast>, id: NodeId, disk: &Disk, lang: Lang) -> [ViewR
     let last = disk.chat[disk.chat.len().saturating_sub(2)..].iter().map(|entry| label(*entry, lang));
     let repeated = unconfirmed(world, id).count().to_string();
     [
-        row(lang.pick("chat", "聊天记录"), joined(chat, ", "), true),
-        row(lang.pick("last two posts", "最后两个帖子"), joined(last, ", "), true),
-        row(lang.pick("held back", "暂存"), joined(held, ", "), true),
-        row(lang.pick("vector", "向量"), vector(&disk.shown, broadcast.members.into()), true),
+        disk_row(lang.pick("chat", "聊天记录"), joined(chat, ", ")),
+        disk_row(lang.pick("last two posts", "最后两个帖子"), joined(last, ", ")),
+        disk_row(lang.pick("held back", "暂存"), joined(held, ", ")),
+        disk_row(lang.pick("vector", "向量"), vector(&disk.shown, broadcast.members.into())),
         row(lang.pick("unconfirmed posts", "未确认的帖子数"), repeated, broadcast.relays()),
     ]
 }

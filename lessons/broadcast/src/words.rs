@@ -58,29 +58,56 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     let chip = |post: &Post| (label(post.entry, lang), colour(post.entry.author));
     kit::messages! { wanted, match message {
-        Message::Post(post) => Data Asks "M" "on_post" {heading(post, lang)} + {chip(post)},
-            ("post {} of P{}: “{}” ({})", "P{1} 的第 {0} 号帖子：“{2}”（{3}）",
-                post.id.number, post.id.author, label(post.entry, lang), heading(post, lang));
-        Message::Place(post) => Vote Asks "N" "on_post" ("which place?", "排第几？") + {chip(post)},
-            ("please give “{}” a place", "请为“{}”指定位置", label(post.entry, lang));
-        Message::Got(id) => Data Acks "ok" "on_got" ("got it", "收到"),
-            ("got post {} of P{}", "已收到 P{1} 的第 {0} 号帖子", id.number, id.author);
+        Message::Post(post) => {
+            kind: Data, exchange: Asks, letters: "M", handler: "on_post",
+            label: {heading(post, lang)}, badge: chip(post),
+            description: (
+                "post {} of P{}: “{}” ({})",
+                "P{1} 的第 {0} 号帖子：“{2}”（{3}）",
+                post.id.number, post.id.author, label(post.entry, lang), heading(post, lang),
+            ),
+        }
+        Message::Place(post) => {
+            kind: Vote, exchange: Asks, letters: "N", handler: "on_post",
+            label: ("which place?", "排第几？"), badge: chip(post),
+            description: ("please give “{}” a place", "请为“{}”指定位置", label(post.entry, lang)),
+        }
+        Message::Got(id) => {
+            kind: Data, exchange: Acks, letters: "ok", handler: "on_got",
+            label: ("got it", "收到"),
+            description: ("got post {} of P{}", "已收到 P{1} 的第 {0} 号帖子", id.number, id.author),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World<Broadcast>>, lang: Lang) -> NoteRow {
     let words = |entry: &Entry| label(*entry, lang);
     kit::notes! { world, lang, match note {
-        Note::Posted(it) => Minor ("posts “{}”", "发出“{}”", words(it));
-        Note::Shown(it) => Major ("shows “{}”", "显示“{}”", words(it)), mark Commit,
-            begins {words(it)} {colour(it.author)};
-        Note::Held(it) => Major ("holds back “{}”, because an earlier post is missing", "因为还缺更早的帖子，暂存“{}”", words(it)),
-            mark Role, moment "holds back" "暂存";
-        Note::Placed(it, place) => Minor ("gives “{}” place {place}", "把“{}”排在第 {place} 位", words(it));
-        Note::Relayed(it) => Minor ("relays “{}” to the others", "把“{}”转发给其他成员", words(it)), moment "relays" "转发";
-        Note::Repeated(it) => Minor ("repeats “{}”, which is not confirmed yet", "重发尚未得到确认的“{}”", words(it)),
-            moment "repeats" "重发";
-        Note::Ignored(it) => Minor ("ignores “{}”, because it has seen that number", "见过这个编号，于是忽略“{}”", words(it));
+        Note::Posted(it) => { rank: Minor, text: ("posts “{}”", "发出“{}”", words(it)) }
+        Note::Shown(it) => {
+            rank: Major, text: ("shows “{}”", "显示“{}”", words(it)),
+            timeline_mark: Commit, begins_state: {words(it)}, tint: colour(it.author),
+        }
+        Note::Held(it) => {
+            rank: Major,
+            text: ("holds back “{}”, because an earlier post is missing", "因为还缺更早的帖子，暂存“{}”", words(it)),
+            timeline_mark: Role, history_label: ("holds back", "暂存"),
+        }
+        Note::Placed(it, place) => {
+            rank: Minor, text: ("gives “{}” place {place}", "把“{}”排在第 {place} 位", words(it)),
+        }
+        Note::Relayed(it) => {
+            rank: Minor, text: ("relays “{}” to the others", "把“{}”转发给其他成员", words(it)),
+            history_label: ("relays", "转发"),
+        }
+        Note::Repeated(it) => {
+            rank: Minor, text: ("repeats “{}”, which is not confirmed yet", "重发尚未得到确认的“{}”", words(it)),
+            history_label: ("repeats", "重发"),
+        }
+        Note::Ignored(it) => {
+            rank: Minor,
+            text: ("ignores “{}”, because it has seen that number", "见过这个编号，于是忽略“{}”", words(it)),
+        }
     }}
 }
 

@@ -4,9 +4,10 @@ use crate::prices::queries;
 use crate::protocol::{LookAside, Request, Variant};
 use engine::i18n::Text;
 use engine::sim::{Latency, LinkSettings, Micros, Random, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param};
 
 /// The stream of the arrivals, apart from those of the world.
@@ -14,8 +15,9 @@ const ARRIVALS: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static FILL: [Param; 1] = [
-    param!("fill_ms", 4..=100 "ms", 50, "Time from a miss to its store (T)", "从未命中到回填的时间（T）",
-        "Four messages take this long together.", "这是四条消息加起来的用时。"),
+    param!("fill_ms", 4..=100 "ms", default: 50,
+        label: ("Time from a miss to its store (T)", "从未命中到回填的时间（T）"),
+        help: ("Four messages take this long together.", "这是四条消息加起来的用时。")),
 ];
 
 #[rustfmt::skip]
@@ -27,14 +29,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &FILL,
     points: |_| vec![10.0, 50.0, 100.0, 200.0, 300.0, 400.0],
     series: |_| vec![
-        line(Text::new("without leases", "没有租约"), 5),
-        line(Text::new("with leases", "有租约"), 3),
+        Series { label: Text::new("without leases", "没有租约"), tint: Tint(5) },
+        Series { label: Text::new("with leases", "有租约"), tint: Tint(3) },
     ],
     trial: herd,
     summary: Summary::Mean,
     theory: &[
-        curve(Text::new("1 + λT", "1 + λT"), 5, 0, |params, rate| Some(1.0 + rate * params.get(&FILL, "fill_ms") as f64 / 1e3)),
-        curve(Text::new("one", "一次"), 3, 1, |_, _| Some(1.0)),
+        Theory { label: Text::new("1 + λT", "1 + λT"), tint: Tint(5), about: Some(0), value: |params, rate| Some(1.0 + rate * params.get(&FILL, "fill_ms") as f64 / 1e3) },
+        Theory { label: Text::new("one", "一次"), tint: Tint(3), about: Some(1), value: |_, _| Some(1.0) },
     ],
     trials: 300,
 }];

@@ -16,67 +16,88 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-lease" "No leases" "没有租约"
-        [] breaks "fresh" in 300, shown [] by 1;
-    "delete-first" "Deletes before the write" "先删缓存再写库"
-        ["database_deletes" = "off"] breaks "fresh" in 300, shown [] by 1;
-    "update-on-write" "Writers update the cache" "写者更新缓存"
-        ["database_deletes" = "off"] breaks "fresh" in 300, shown [] by 1;
-    "lease-forever" "Leases never expire" "租约永不到期"
-        ["read_only" = "on"] breaks "answered" in 300, shown [] by 1;
-    "no-replay" "The database forgets its deletes" "数据库不补发删除"
-        ["database_deletes" = "on"] breaks "repair" in 300, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoLease => {
+        id: "no-lease",
+        label: ("No leases", "没有租约"),
+        breaks: "fresh",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::DeleteFirst => {
+        id: "delete-first",
+        label: ("Deletes before the write", "先删缓存再写库"),
+        settings: ["database_deletes" = "off"],
+        breaks: "fresh",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::UpdateOnWrite => {
+        id: "update-on-write",
+        label: ("Writers update the cache", "写者更新缓存"),
+        settings: ["database_deletes" = "off"],
+        breaks: "fresh",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::LeaseForever => {
+        id: "lease-forever",
+        label: ("Leases never expire", "租约永不到期"),
+        settings: ["read_only" = "on"],
+        breaks: "answered",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::NoReplay => {
+        id: "no-replay",
+        label: ("The database forgets its deletes", "数据库不补发删除"),
+        settings: ["database_deletes" = "on"],
+        breaks: "repair",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 6] = [
-    Variant::None,
-    Variant::NoLease,
-    Variant::DeleteFirst,
-    Variant::UpdateOnWrite,
-    Variant::LeaseForever,
-    Variant::NoReplay,
-];
-
 built! {
-    "fresh" {
-        Wrong "first" Variant::DeleteFirst;
-        Needed "lease" Variant::NoLease;
-        Wrong "update" Variant::UpdateOnWrite;
-        Needed "void" Variant::DeleteKeepsLease;
-        Idle "empty" Variant::StoresOnlyIfEmpty;
-        Wrong "each" Variant::LeaseForEachMiss;
+    rule "fresh" {
+        line "first" => { role: Wrong, if_included: Variant::DeleteFirst }
+        line "lease" => { role: Needed, if_left_out: Variant::NoLease }
+        line "update" => { role: Wrong, if_included: Variant::UpdateOnWrite }
+        line "void" => { role: Needed, if_left_out: Variant::DeleteKeepsLease }
+        line "empty" => { role: Idle, if_included: Variant::StoresOnlyIfEmpty }
+        line "each" => { role: Wrong, if_included: Variant::LeaseForEachMiss }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 10] = [
-    param!("apps", 2..=4, 2, "Apps", "应用数",
-        "Each app reads and writes by itself.",
-        "每个应用自己读写。"),
+    param!("apps", 2..=4, default: 2,
+        label: ("Apps", "应用数"),
+        help: ("Each app reads and writes by itself.", "每个应用自己读写。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("database_deletes", flag, 0, "The database deletes too", "数据库也发删除",
-        "After each write, the database repeats a delete of its own until the cache confirms it.",
-        "每次写入之后，数据库自己也发送删除，直到缓存确认为止。"),
-    param!("read_only", flag, 0, "Reads only", "只读",
-        "The price never changes.",
-        "价格从不改变。"),
-    param!("lease_ms", 500..=10_000 "ms", 2_000, "A lease lasts", "租约时长",
-        "After this time, another reader can get a lease.",
-        "过了这段时间，其他读者就能得到租约。"),
-    param!("wait_ms", 20..=500 "ms", 200, "A waiting reader asks again after", "等待的读者再次询问的间隔",
-        "It waits while another reader has the lease.",
-        "租约在其他读者手里时，它就要等待。"),
-    param!("lifetime_ms", 0..=60_000 "ms", 0, "The cache keeps a price for", "缓存的有效期",
-        "Also called time to live (TTL). Zero means no limit.",
-        "也称生存时间（TTL）。0 表示不限。"),
-    param!(latency 1..=1_000, 50),
-    param!("resend_ms", 100..=5_000 "ms", 1_000, "Resend after", "重发间隔",
-        "How long a node waits for an answer.",
-        "节点等待答复的时间。"),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("database_deletes", flag, default: 0,
+        label: ("The database deletes too", "数据库也发删除"),
+        help: (
+            "After each write, the database repeats a delete of its own until the cache confirms it.",
+            "每次写入之后，数据库自己也发送删除，直到缓存确认为止。",
+        )),
+    param!("read_only", flag, default: 0,
+        label: ("Reads only", "只读"),
+        help: ("The price never changes.", "价格从不改变。")),
+    param!("lease_ms", 500..=10_000 "ms", default: 2_000,
+        label: ("A lease lasts", "租约时长"),
+        help: ("After this time, another reader can get a lease.", "过了这段时间，其他读者就能得到租约。")),
+    param!("wait_ms", 20..=500 "ms", default: 200,
+        label: ("A waiting reader asks again after", "等待的读者再次询问的间隔"),
+        help: ("It waits while another reader has the lease.", "租约在其他读者手里时，它就要等待。")),
+    param!("lifetime_ms", 0..=60_000 "ms", default: 0,
+        label: ("The cache keeps a price for", "缓存的有效期"),
+        help: ("Also called time to live (TTL). Zero means no limit.", "也称生存时间（TTL）。0 表示不限。")),
+    param!(latency 1..=1_000, default: 50),
+    param!("resend_ms", 100..=5_000 "ms", default: 1_000,
+        label: ("Resend after", "重发间隔"),
+        help: ("How long a node waits for an answer.", "节点等待答复的时间。")),
     param!("rule", built of RULES),
 ];
 
@@ -112,7 +133,7 @@ impl Lesson for This {
             wait: chosen.ms("wait_ms"),
             resend: chosen.ms("resend_ms"),
             lifetime: chosen.ms("lifetime_ms"),
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

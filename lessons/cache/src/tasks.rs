@@ -10,31 +10,31 @@ use kit::{Memory, answers, inputs, mistake, task};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<LookAside>> {
     vec![
-        task!("refused", ["variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step, it: Progress| {
+        task!("refused", settings: ["variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step, it: Progress| {
             never inputs(step).any(is_pause) => ("no node is paused, now or earlier", "没有节点被暂停过");
             milestone it.price > 0 => ("the price is raised", "价格涨过");
             it.has_refused_old_price => ("the cache refuses an older price", "缓存拒绝了更旧的价格");
         }),
-        task!("herd", ["variant" = "no-lease", "apps" = 4, "read_only" = "off"], |_, _, it: Progress| {
+        task!("herd", settings: ["variant" = "no-lease", "apps" = 4, "read_only" = "off"], |_, _, it: Progress| {
             it.has_deleted_a_price => ("a delete removes a cached price", "一次删除清掉了缓存的价格");
             it.herd() == 4 => ("4 apps query the database ({} so far)", "4 个应用查询数据库（已有 {} 个）", it.herd());
         }),
-        task!("two-queries", ["variant" = "none", "read_only" = "on", "lifetime_ms" = 0], |_, step, it: Progress| {
+        task!("two-queries", settings: ["variant" = "none", "read_only" = "on", "lifetime_ms" = 0], |_, step, it: Progress| {
             never step.iter().any(|record| record.crashed() == Some(CACHE)) => ("the cache never crashes", "缓存从未崩溃");
             it.queries() >= 2 => ("2 apps query the database ({} so far)", "2 个应用查询数据库（已有 {} 个）", it.queries());
         }),
-        task!("backwards", ["variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step, it: Progress| {
+        task!("backwards", settings: ["variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step, it: Progress| {
             milestone once reads_a_raise(step) => ("a read returns a raised price", "一次读取返回涨过的价格");
             it.has_gone_back => ("a read that begins afterwards returns an older one", "之后才开始的读取返回更旧的价格");
         }),
-        task!("early-delete", ["variant" = "delete-first", "database_deletes" = "off", "read_only" = "off"], breaks "fresh"),
-        task!("blocked", ["variant" = "lease-forever", "read_only" = "on"], |world, _| {
+        task!("early-delete", settings: ["variant" = "delete-first", "database_deletes" = "off", "read_only" = "off"], breaks "fresh"),
+        task!("blocked", settings: ["variant" = "lease-forever", "read_only" = "on"], |world, _| {
             is_lease_abandoned(world) => ("the holder of the lease will never use it", "租约的持有者不会再用它");
             open(world).any(|it| it.request == Request::Read) => ("a read is waiting", "有读取在等待");
             lasts Micros::from_s(5);
         }),
-        task!("orphan", ["variant" = "no-replay", "database_deletes" = "on", "read_only" = "off"], breaks "repair"),
-        task!("build-fresh", ["rule" = "fresh", "variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step| {
+        task!("orphan", settings: ["variant" = "no-replay", "database_deletes" = "on", "read_only" = "off"], breaks "repair"),
+        task!("build-fresh", settings: ["rule" = "fresh", "variant" = "none", "database_deletes" = "off", "read_only" = "off"], |_, step| {
             reads_a_raise(step) => ("a read returns a raised price", "一次读取返回涨过的价格");
         }),
     ]
@@ -43,9 +43,9 @@ pub fn tasks() -> Vec<Task<LookAside>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<LookAside>> {
     vec![
-        mistake!("delete-is-enough", "variant.no-lease", ["variant" = "no-lease"], breaks "fresh"),
-        mistake!("update", "variant.update-on-write", ["variant" = "update-on-write"], breaks "fresh"),
-        mistake!("linearizable", "backwards", [], solves "backwards"),
+        mistake!("delete-is-enough", script: "variant.no-lease", settings: ["variant" = "no-lease"], breaks "fresh"),
+        mistake!("update", script: "variant.update-on-write", settings: ["variant" = "update-on-write"], breaks "fresh"),
+        mistake!("linearizable", script: "backwards", settings: [], solves "backwards"),
     ]
 }
 

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Fact, NodeKind, Pictogram, Piece, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{arc, layouts, row};
+use kit::{arc, disk_row, layouts, memory_row};
 
 impl Picture for CacheLesson {
     type Memo = ();
@@ -80,7 +80,7 @@ fn cache_facts(world: &World<LookAside>, slot: &Slot<LookAside>, lang: Lang, fac
         .timer(arc(slot, &Timer::Lease).or(arc(slot, &Timer::Lifetime)))
         .show_as(lang.pick("price", "价格"), bare("price", price))
         .show_as(lang.pick("valid lease", "有效租约"), bare("lease", lease))
-        .inspect(|| [row(lang.pick("last lease", "上一个租约"), slot.disk.counter.to_string(), true)]);
+        .inspect(|| [disk_row(lang.pick("last lease", "上一个租约"), slot.disk.counter.to_string())]);
 }
 
 fn database_facts(disk: &Disk, lang: Lang, facts: &mut NodeFacts) {
@@ -115,7 +115,7 @@ fn app_facts(app: &App, lang: Lang, facts: &mut NodeFacts) {
     if let Some(lease) = running.and_then(|it| it.lease) {
         facts.show_as(lang.pick("lease", "租约"), bare("lease", [chip(lease_chip(lease, lang))]));
     }
-    facts.inspect(|| [row(lang.pick("open requests", "未完成的请求数"), app.open.len().to_string(), false)]);
+    facts.inspect(|| [memory_row(lang.pick("open requests", "未完成的请求数"), app.open.len().to_string())]);
 }
 
 fn activity(step: Step, lang: Lang) -> &'static str {

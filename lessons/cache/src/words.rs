@@ -34,45 +34,121 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         None => Capsule::new(verb),
     };
     kit::messages! { wanted, match message {
-        Get { .. } => Client Asks "G" "on_get" ("get", "查缓存");
-        Hit { price, .. } => Client Answers "Y" "on_answer" ("hit", "命中") + {price_chip(*price, lang)};
-        Miss { lease, .. } => Vote Answers "M" "on_answer" {leased(say!(lang, "miss", "未命中"), lease)};
-        Wait { .. } => Vote Answers "W" "on_answer" ("wait", "请稍等");
-        Query { .. } => Client Asks "Q" "on_query" ("query", "查数据库");
-        Price { price, .. } => Data Answers "R" "on_answer" ("result", "结果") + {price_chip(*price, lang)};
-        Store { lease, price, .. } => Data Asks "S" "on_store" {leased(say!(lang, "store {price}", "回填 {price}"), lease)};
-        Stored { .. } => Data Answers "ok" "on_answer" ("stored", "已回填");
-        Refused { .. } => Vote Answers "no" "on_answer" ("refused", "拒绝");
-        Write { .. } => Data Asks "+" "on_write" ("raise by 2", "涨价 2");
-        Written { price, .. } => Data Answers "ok" "on_answer" ("written", "已写入") + {price_chip(*price, lang)};
-        Delete { .. } => Control Asks "D" "on_delete" ("delete", "删除");
-        Deleted { .. } => Control Answers "ok" "on_answer" ("deleted", "已删除");
+        Get { .. } => { kind: Client, exchange: Asks, letters: "G", handler: "on_get", label: ("get", "查缓存") }
+        Hit { price, .. } => {
+            kind: Client, exchange: Answers, letters: "Y", handler: "on_answer",
+            label: ("hit", "命中"), badge: price_chip(*price, lang),
+        }
+        Miss { lease, .. } => {
+            kind: Vote, exchange: Answers, letters: "M", handler: "on_answer",
+            label: {leased(say!(lang, "miss", "未命中"), lease)},
+        }
+        Wait { .. } => { kind: Vote, exchange: Answers, letters: "W", handler: "on_answer", label: ("wait", "请稍等") }
+        Query { .. } => {
+            kind: Client, exchange: Asks, letters: "Q", handler: "on_query",
+            label: ("query", "查数据库"),
+        }
+        Price { price, .. } => {
+            kind: Data, exchange: Answers, letters: "R", handler: "on_answer",
+            label: ("result", "结果"), badge: price_chip(*price, lang),
+        }
+        Store { lease, price, .. } => {
+            kind: Data, exchange: Asks, letters: "S", handler: "on_store",
+            label: {leased(say!(lang, "store {price}", "回填 {price}"), lease)},
+        }
+        Stored { .. } => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "on_answer",
+            label: ("stored", "已回填"),
+        }
+        Refused { .. } => {
+            kind: Vote, exchange: Answers, letters: "no", handler: "on_answer",
+            label: ("refused", "拒绝"),
+        }
+        Write { .. } => {
+            kind: Data, exchange: Asks, letters: "+", handler: "on_write",
+            label: ("raise by 2", "涨价 2"),
+        }
+        Written { price, .. } => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "on_answer",
+            label: ("written", "已写入"), badge: price_chip(*price, lang),
+        }
+        Delete { .. } => {
+            kind: Control, exchange: Asks, letters: "D", handler: "on_delete",
+            label: ("delete", "删除"),
+        }
+        Deleted { .. } => {
+            kind: Control, exchange: Answers, letters: "ok", handler: "on_answer",
+            label: ("deleted", "已删除"),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World<LookAside>>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Served(to, price) => Detail ("gives A{} the cached price {price}", "把缓存的价格 {price} 告诉 A{}", number(*to)), moment "hit" "命中";
-        Granted(to, lease) => Minor ("has no price, and gives A{} lease {lease}", "没有价格，把租约 {lease} 发给 A{}", number(*to)),
-            mark Role, begins {lease_chip(*lease, lang).0} {Tint(7)};
-        Missed(to) => Minor ("has no price for A{}", "没有价格可以告诉 A{}", number(*to)), moment "miss" "未命中";
-        Deferred(to) => Minor ("tells A{} to wait for the holder of the lease", "让 A{} 等待租约的持有者", number(*to));
-        Stored(price) => Major ("stores the price {price}", "存下价格 {price}"),
-            mark Commit, begins {price_chip(*price, lang).0} {colour(*price)};
-        Refused(price) => Major ("refuses to store {price}, because that lease is no longer valid", "因为租约已经失效，拒绝存下 {price}"),
-            mark Role, moment "refuses" "拒绝";
-        Deleted(Some(price)) => Major ("deletes the price {price}", "删除价格 {price}"), mark Commit, moment "delete" "删除", ends state;
-        Deleted(None) => Minor ("gets a delete, but has no price", "收到删除，但并没有价格"), moment "delete" "删除";
-        Voided(lease) => Major ("voids lease {lease}", "作废租约 {lease}"), mark Role, ends state;
-        Expired(lease) => Major ("lets lease {lease} expire", "让租约 {lease} 到期"), mark Role, moment "expired" "到期", ends state;
-        Evicted(price) => Major ("drops the price {price} at the end of its lifetime", "丢弃已过有效期的价格 {price}"), mark Commit, ends state;
-        Queried(to, price) => Minor ("answers the query of A{} with {price}", "答复 A{} 的查询：{price}", number(*to)), moment "query" "查询";
-        Wrote(price) => Major ("raises the price to {price}", "把价格涨到 {price}"),
-            mark Commit, begins {price_chip(*price, lang).0} {colour(*price)};
-        Offered(price) => Detail ("asks the cache to store {price}", "请缓存存下 {price}");
-        Repeated => Minor ("gets no answer, and sends its message again", "没有收到答复，重发消息"), moment "repeats" "重发";
-        Declined => Minor ("cannot take this request now", "现在不能受理这个请求");
+        Served(to, price) => {
+            rank: Detail, text: ("gives A{} the cached price {price}", "把缓存的价格 {price} 告诉 A{}", number(*to)),
+            history_label: ("hit", "命中"),
+        }
+        Granted(to, lease) => {
+            rank: Minor,
+            text: ("has no price, and gives A{} lease {lease}", "没有价格，把租约 {lease} 发给 A{}", number(*to)),
+            timeline_mark: Role, begins_state: {lease_chip(*lease, lang).0}, tint: Tint(7),
+        }
+        Missed(to) => {
+            rank: Minor, text: ("has no price for A{}", "没有价格可以告诉 A{}", number(*to)),
+            history_label: ("miss", "未命中"),
+        }
+        Deferred(to) => {
+            rank: Minor,
+            text: ("tells A{} to wait for the holder of the lease", "让 A{} 等待租约的持有者", number(*to)),
+        }
+        Stored(price) => {
+            rank: Major, text: ("stores the price {price}", "存下价格 {price}"),
+            timeline_mark: Commit, begins_state: {price_chip(*price, lang).0}, tint: colour(*price),
+        }
+        Refused(price) => {
+            rank: Major,
+            text: (
+                "refuses to store {price}, because that lease is no longer valid",
+                "因为租约已经失效，拒绝存下 {price}",
+            ),
+            timeline_mark: Role, history_label: ("refuses", "拒绝"),
+        }
+        Deleted(Some(price)) => {
+            rank: Major, text: ("deletes the price {price}", "删除价格 {price}"),
+            timeline_mark: Commit, history_label: ("delete", "删除"), ends_state: true,
+        }
+        Deleted(None) => {
+            rank: Minor, text: ("gets a delete, but has no price", "收到删除，但并没有价格"),
+            history_label: ("delete", "删除"),
+        }
+        Voided(lease) => {
+            rank: Major, text: ("voids lease {lease}", "作废租约 {lease}"),
+            timeline_mark: Role, ends_state: true,
+        }
+        Expired(lease) => {
+            rank: Major, text: ("lets lease {lease} expire", "让租约 {lease} 到期"),
+            timeline_mark: Role, history_label: ("expired", "到期"), ends_state: true,
+        }
+        Evicted(price) => {
+            rank: Major, text: ("drops the price {price} at the end of its lifetime", "丢弃已过有效期的价格 {price}"),
+            timeline_mark: Commit, ends_state: true,
+        }
+        Queried(to, price) => {
+            rank: Minor, text: ("answers the query of A{} with {price}", "答复 A{} 的查询：{price}", number(*to)),
+            history_label: ("query", "查询"),
+        }
+        Wrote(price) => {
+            rank: Major, text: ("raises the price to {price}", "把价格涨到 {price}"),
+            timeline_mark: Commit, begins_state: {price_chip(*price, lang).0}, tint: colour(*price),
+        }
+        Offered(price) => { rank: Detail, text: ("asks the cache to store {price}", "请缓存存下 {price}") }
+        Repeated => {
+            rank: Minor, text: ("gets no answer, and sends its message again", "没有收到答复，重发消息"),
+            history_label: ("repeats", "重发"),
+        }
+        Declined => { rank: Minor, text: ("cannot take this request now", "现在不能受理这个请求") }
     }}
 }
 

@@ -32,28 +32,50 @@ fn values<const N: usize>(params: &Params, specs: &[Param; N]) -> [f64; N] {
 
 #[rustfmt::skip]
 static DOMINO: [Param; 3] = [
-    param!("checkpoints", 1..=20, 10, "Checkpoints K", "检查点数 K", "The total of both processes.", "两个进程的总数。"),
-    param!("turn_ms", 200..=2_000 "ms", 1_000, "Turn g", "间隔 g", "The time between two checkpoints.", "相邻两个检查点之间的时间。"),
-    param!("latency_ms", 1..=100 "ms", 20, "Delay d", "延迟 d", "The delay of each payment.", "每笔付款的延迟。"),
+    param!("checkpoints", 1..=20, default: 10,
+        label: ("Checkpoints K", "检查点数 K"),
+        help: ("The total of both processes.", "两个进程的总数。")),
+    param!("turn_ms", 200..=2_000 "ms", default: 1_000,
+        label: ("Turn g", "间隔 g"),
+        help: ("The time between two checkpoints.", "相邻两个检查点之间的时间。")),
+    param!("latency_ms", 1..=100 "ms", default: 20,
+        label: ("Delay d", "延迟 d"),
+        help: ("The delay of each payment.", "每笔付款的延迟。")),
 ];
 #[rustfmt::skip]
 static TRANSIT: [Param; 2] = [
-    param!("nodes", 2..=8, 3, "Processes n", "进程数 n", "All pairs have channels.", "进程两两之间都有信道。"),
-    param!("rate", 1..=20, 10, "Rate λ", "速率 λ", "Payments per second on each channel.", "每条信道每秒的付款次数。"),
+    param!("nodes", 2..=8, default: 3,
+        label: ("Processes n", "进程数 n"),
+        help: ("All pairs have channels.", "进程两两之间都有信道。")),
+    param!("rate", 1..=20, default: 10,
+        label: ("Rate λ", "速率 λ"),
+        help: ("Payments per second on each channel.", "每条信道每秒的付款次数。")),
 ];
 #[rustfmt::skip]
 static INTERVAL: [Param; 3] = [
-    param!("cost_ms", 100..=5_000 "ms", 1_000, "Cost C", "开销 C", "The time to write a checkpoint.", "写入一个检查点的时间。"),
-    param!("restart_ms", 0..=10_000 "ms", 2_000, "Restart R", "重启时间 R", "The downtime after a crash.", "崩溃后的停机时间。"),
-    param!("uptime_s", 15..=600 "s", 60, "Mean uptime M", "平均无故障时间 M", "The mean time until a crash.", "距下一次崩溃的平均时间。"),
+    param!("cost_ms", 100..=5_000 "ms", default: 1_000,
+        label: ("Cost C", "开销 C"),
+        help: ("The time to write a checkpoint.", "写入一个检查点的时间。")),
+    param!("restart_ms", 0..=10_000 "ms", default: 2_000,
+        label: ("Restart R", "重启时间 R"),
+        help: ("The downtime after a crash.", "崩溃后的停机时间。")),
+    param!("uptime_s", 15..=600 "s", default: 60,
+        label: ("Mean uptime M", "平均无故障时间 M"),
+        help: ("The mean time until a crash.", "距下一次崩溃的平均时间。")),
 ];
 #[rustfmt::skip]
 static REDO: [Param; 2] = [
-    param!("rate", 10..=100, 50, "Rate r", "速率 r", "Log records per second.", "每秒的日志记录数。"),
-    param!("duration_ms", 0..=400 "ms", 100, "Duration s", "耗时 s", "The time to complete a checkpoint.", "完成一个检查点的时间。"),
+    param!("rate", 10..=100, default: 50,
+        label: ("Rate r", "速率 r"),
+        help: ("Log records per second.", "每秒的日志记录数。")),
+    param!("duration_ms", 0..=400 "ms", default: 100,
+        label: ("Duration s", "耗时 s"),
+        help: ("The time to complete a checkpoint.", "完成一个检查点的时间。")),
 ];
 #[rustfmt::skip]
-static LOST: [Param; 1] = [param!("rate", 1..=100, 20, "Rate c", "速率 c", "Transfers per second.", "每秒的转账次数。")];
+static LOST: [Param; 1] = [param!("rate", 1..=100, default: 20,
+    label: ("Rate c", "速率 c"),
+    help: ("Transfers per second.", "每秒的转账次数。"))];
 
 /// The probability of one more step back, and of going all the way back.
 fn chances(params: &Params, rate: f64) -> (f64, f64) {

@@ -16,78 +16,148 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-markers" "All record at once" "所有进程同时记录"
-        ["mode" = "snapshots", "rate" = 2] breaks "snapshot-sums" in 20, shown ["rate" = 0] by 1;
-    "unordered" "Channels without order" "信道不保证顺序"
-        ["mode" = "snapshots", "rate" = 2] breaks "snapshot-sums" in 20, shown ["rate" = 0] by 1;
-    "in-place" "Writes the checkpoint in place" "原地写入检查点"
-        ["gap_ms" = 600] breaks "money" in 50, shown [] by 1;
-    "page-before-log" "Page before log" "先写数据页，后写日志"
-        ["mode" = "wal", "flush_ms" = 1000] breaks "wal" in 20, shown [] by 1;
-    "sync-retried" "Retries a failed sync" "同步失败后重试"
-        ["mode" = "wal", "bad_writeback_pct" = 20] breaks "redo-kept" in 20, shown ["bad_writeback_pct" = 0] by 1;
-    "ack-before-log" "Answers before the flush" "刷盘之前就答复"
-        ["mode" = "wal", "flush_ms" = 1000] breaks "durable" in 20, shown [] by 1;
-    "redo-blind" "Redoes without checking" "重做时不检查"
-        ["mode" = "wal"] breaks "recovered-exactly" in 20, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoMarkers => {
+        id: "no-markers",
+        label: ("All record at once", "所有进程同时记录"),
+        settings: ["mode" = "snapshots", "rate" = 2],
+        breaks: "snapshot-sums",
+        found_within_runs: 20,
+        example_settings: ["rate" = 0],
+        example_seed: 1,
+    }
+    Variant::Unordered => {
+        id: "unordered",
+        label: ("Channels without order", "信道不保证顺序"),
+        settings: ["mode" = "snapshots", "rate" = 2],
+        breaks: "snapshot-sums",
+        found_within_runs: 20,
+        example_settings: ["rate" = 0],
+        example_seed: 1,
+    }
+    Variant::InPlace => {
+        id: "in-place",
+        label: ("Writes the checkpoint in place", "原地写入检查点"),
+        settings: ["gap_ms" = 600],
+        breaks: "money",
+        found_within_runs: 50,
+        example_seed: 1,
+    }
+    Variant::PageBeforeLog => {
+        id: "page-before-log",
+        label: ("Page before log", "先写数据页，后写日志"),
+        settings: ["mode" = "wal", "flush_ms" = 1000],
+        breaks: "wal",
+        found_within_runs: 20,
+        example_seed: 1,
+    }
+    Variant::SyncRetried => {
+        id: "sync-retried",
+        label: ("Retries a failed sync", "同步失败后重试"),
+        settings: ["mode" = "wal", "bad_writeback_pct" = 20],
+        breaks: "redo-kept",
+        found_within_runs: 20,
+        example_settings: ["bad_writeback_pct" = 0],
+        example_seed: 1,
+    }
+    Variant::AckBeforeLog => {
+        id: "ack-before-log",
+        label: ("Answers before the flush", "刷盘之前就答复"),
+        settings: ["mode" = "wal", "flush_ms" = 1000],
+        breaks: "durable",
+        found_within_runs: 20,
+        example_seed: 1,
+    }
+    Variant::RedoBlind => {
+        id: "redo-blind",
+        label: ("Redoes without checking", "重做时不检查"),
+        settings: ["mode" = "wal"],
+        breaks: "recovered-exactly",
+        found_within_runs: 20,
+        example_seed: 1,
+    }
 }
 
 built! {
-    "line" in ["rate" = 1, "gap_ms" = 600, "latency_ms" = 20] {
-        Needed "orphan" Variant::OrphansIgnored;
-        Wrong "drop" Variant::TransitDropped;
-        Needed "repeat" Variant::FirstOrphanOnly;
-        Idle "self" Variant::SelfSkipped;
-        Needed "whole" Variant::InPlace;
+    rule "line", search_settings: ["rate" = 1, "gap_ms" = 600, "latency_ms" = 20] {
+        line "orphan" => { role: Needed, if_left_out: Variant::OrphansIgnored }
+        line "drop" => { role: Wrong, if_included: Variant::TransitDropped }
+        line "repeat" => { role: Needed, if_left_out: Variant::FirstOrphanOnly }
+        line "self" => { role: Idle, if_included: Variant::SelfSkipped }
+        line "whole" => { role: Needed, if_left_out: Variant::InPlace }
     }
-    "marker" in ["rate" = 2, "latency_ms" = 20] {
-        Wrong "late" Variant::MarkerLate;
-        Needed "send" Variant::NoMarkers;
-        Needed "order" Variant::Unordered;
-        Idle "neighbour" Variant::NeighbourChecked;
-        Needed "channel" Variant::ChannelsIgnored;
+    rule "marker", search_settings: ["rate" = 2, "latency_ms" = 20] {
+        line "late" => { role: Wrong, if_included: Variant::MarkerLate }
+        line "send" => { role: Needed, if_left_out: Variant::NoMarkers }
+        line "order" => { role: Needed, if_left_out: Variant::Unordered }
+        line "neighbour" => { role: Idle, if_included: Variant::NeighbourChecked }
+        line "channel" => { role: Needed, if_left_out: Variant::ChannelsIgnored }
     }
-    "log" in ["step_ms" = 2, "latency_ms" = 20] {
-        Needed "ahead" Variant::PageBeforeLog;
-        Needed "commit" Variant::AckBeforeLog;
-        Wrong "truncate" Variant::TruncatedFirst;
-        Needed "lsn" Variant::RedoBlind;
-        Needed "sync" Variant::SyncSkipped;
-        Wrong "retry" Variant::SyncRetried;
-        Idle "record" Variant::RecordChecked;
+    rule "log", search_settings: ["step_ms" = 2, "latency_ms" = 20] {
+        line "ahead" => { role: Needed, if_left_out: Variant::PageBeforeLog }
+        line "commit" => { role: Needed, if_left_out: Variant::AckBeforeLog }
+        line "truncate" => { role: Wrong, if_included: Variant::TruncatedFirst }
+        line "lsn" => { role: Needed, if_left_out: Variant::RedoBlind }
+        line "sync" => { role: Needed, if_left_out: Variant::SyncSkipped }
+        line "retry" => { role: Wrong, if_included: Variant::SyncRetried }
+        line "record" => { role: Idle, if_included: Variant::RecordChecked }
     }
 }
 
 #[rustfmt::skip]
 pub static PARAMS: [Param; 16] = [
-    param!("mode", among [
-        "checkpoints" "Uncoordinated checkpoints" "非协调检查点",
-        "snapshots" "Snapshots" "快照",
-        "wal" "Write-ahead log" "预写日志",
-    ], "checkpoints", "Method", "方法", "How the state is saved.", "保存状态的方式。"),
-    param!("nodes", 2..=8, 3, "Processes", "进程数", "Each starts with 10.", "每个进程的初始余额为 10。"),
-    param!("variant", variants VARIANTS, "Breaks one rule.", "违反一条规则。"),
-    param!("rate", 0..=20, 0, "Payments per second", "每秒付款次数",
-        "Each process pays 1 at random times.", "每个进程在随机时刻付款 1。"),
-    param!("gap_ms", 200..=30_000 "ms", 2_000, "Checkpoint interval", "检查点间隔",
-        "Also the time between snapshots.", "也是快照的间隔。"),
-    param!("policy", among ["independent" "Independent" "各自独立", "index" "Forced by index" "按编号强制"],
-        "independent", "Checkpoint policy", "检查点策略",
-        "A payment with a higher index can force a checkpoint.", "编号更大的付款可以强制保存检查点。"),
-    param!("cut", among ["markers" "Markers" "标记", "colours" "Colours" "着色"], "markers", "Snapshot rule", "快照规则",
-        "Colours need no ordered channels.", "着色法不要求信道有序。"),
-    param!("edges", among ["all" "All pairs" "两两相连", "ring" "One-way ring" "单向环"], "all", "Channels", "信道",
-        "A payment needs a channel.", "付款必须经过信道。"),
-    param!("latency_ms", 1..=500 "ms", 50, "Message delay", "消息延迟", "The mean for all links.", "所有链路的平均值。"),
-    param!("jitter", flag, 0, "Random delays", "随机延迟", "Delays vary by up to 50%.", "延迟上下浮动 50%。"),
-    param!("checkpoint_cost_ms", 0..=5_000 "ms", 0, "Checkpoint cost", "检查点开销",
-        "The time to write a periodic checkpoint.", "写入一个定期检查点的时间。"),
-    param!("restart_ms", 0..=5_000 "ms", 0, "Restart time", "重启时间", "The delay before recovery.", "恢复开始之前的延迟。"),
-    param!("step_ms", 1..=100 "ms", 50, "Database step", "数据库步长", "The time for one log record.", "处理一条日志记录的时间。"),
-    param!("flush_ms", 1..=2_000 "ms", 100, "Flush interval", "刷盘间隔", "The time between log writes.", "两次写入日志之间的时间。"),
-    param!("bad_writeback_pct", 0..=50 "%", 0, "Failed page writes", "数据页写入失败率",
-        "The next sync reports the error once.", "下一次同步会报告错误，但只报告一次。"),
+    param!("mode",
+        among [
+            "checkpoints" => ("Uncoordinated checkpoints", "非协调检查点"),
+            "snapshots" => ("Snapshots", "快照"),
+            "wal" => ("Write-ahead log", "预写日志"),
+        ],
+        default: "checkpoints",
+        label: ("Method", "方法"),
+        help: ("How the state is saved.", "保存状态的方式。")),
+    param!("nodes", 2..=8, default: 3,
+        label: ("Processes", "进程数"),
+        help: ("Each starts with 10.", "每个进程的初始余额为 10。")),
+    param!("variant", variants VARIANTS,
+        help: ("Breaks one rule.", "违反一条规则。")),
+    param!("rate", 0..=20, default: 0,
+        label: ("Payments per second", "每秒付款次数"),
+        help: ("Each process pays 1 at random times.", "每个进程在随机时刻付款 1。")),
+    param!("gap_ms", 200..=30_000 "ms", default: 2_000,
+        label: ("Checkpoint interval", "检查点间隔"),
+        help: ("Also the time between snapshots.", "也是快照的间隔。")),
+    param!("policy",
+        among ["independent" => ("Independent", "各自独立"), "index" => ("Forced by index", "按编号强制")],
+        default: "independent",
+        label: ("Checkpoint policy", "检查点策略"),
+        help: ("A payment with a higher index can force a checkpoint.", "编号更大的付款可以强制保存检查点。")),
+    param!("cut", among ["markers" => ("Markers", "标记"), "colours" => ("Colours", "着色")], default: "markers",
+        label: ("Snapshot rule", "快照规则"),
+        help: ("Colours need no ordered channels.", "着色法不要求信道有序。")),
+    param!("edges", among ["all" => ("All pairs", "两两相连"), "ring" => ("One-way ring", "单向环")], default: "all",
+        label: ("Channels", "信道"),
+        help: ("A payment needs a channel.", "付款必须经过信道。")),
+    param!("latency_ms", 1..=500 "ms", default: 50,
+        label: ("Message delay", "消息延迟"),
+        help: ("The mean for all links.", "所有链路的平均值。")),
+    param!("jitter", flag, default: 0,
+        label: ("Random delays", "随机延迟"),
+        help: ("Delays vary by up to 50%.", "延迟上下浮动 50%。")),
+    param!("checkpoint_cost_ms", 0..=5_000 "ms", default: 0,
+        label: ("Checkpoint cost", "检查点开销"),
+        help: ("The time to write a periodic checkpoint.", "写入一个定期检查点的时间。")),
+    param!("restart_ms", 0..=5_000 "ms", default: 0,
+        label: ("Restart time", "重启时间"),
+        help: ("The delay before recovery.", "恢复开始之前的延迟。")),
+    param!("step_ms", 1..=100 "ms", default: 50,
+        label: ("Database step", "数据库步长"),
+        help: ("The time for one log record.", "处理一条日志记录的时间。")),
+    param!("flush_ms", 1..=2_000 "ms", default: 100,
+        label: ("Flush interval", "刷盘间隔"),
+        help: ("The time between log writes.", "两次写入日志之间的时间。")),
+    param!("bad_writeback_pct", 0..=50 "%", default: 0,
+        label: ("Failed page writes", "数据页写入失败率"),
+        help: ("The next sync reports the error once.", "下一次同步会报告错误，但只报告一次。")),
     param!("rule", built of RULES),
 ];
 
@@ -133,7 +203,7 @@ impl Lesson for This {
             step: ms("step_ms"),
             flush: ms("flush_ms"),
             bad_writeback_ppm: u32::from(chosen.count("bad_writeback_pct")) * 10_000,
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
             ..Bank::new(mode, chosen.count("nodes"))
         }
     }

@@ -16,63 +16,63 @@ const WAL: &[Setting] = given!["mode" = "wal"];
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Bank>> {
     vec![
-        task!("domino", [CHECKPOINTS; "variant" = "none", "nodes" = 2, "rate" = 10], |world, step| {
+        task!("domino", settings: [CHECKPOINTS; "variant" = "none", "nodes" = 2, "rate" = 10], |world, step| {
             milestone fewest_saved(world) == 3 => (
                 "every process has saved three checkpoints: the fewest is {}",
                 "每个进程都保存了三个检查点：目前最少的是 {} 个", fewest_saved(world)
             );
             to_the_start(world, step, 3).is_some() => ("a recovery then returns all to the start", "随后的一次恢复让所有进程回到起点");
         }),
-        task!("catch", [SNAPSHOTS; "variant" = "none"], |world, step| {
+        task!("catch", settings: [SNAPSHOTS; "variant" = "none"], |world, step| {
             milestone most_caught(world) >= 3
                 => ("a process records 3 coins in one channel: {} so far", "某个进程在一条信道中记下 3 枚：现为 {} 枚", most_caught(world));
             caught(world, step, 3).is_some() => ("K completes that snapshot", "K 完成这个快照");
         }),
-        task!("unreal", [SNAPSHOTS; "variant" = "none"], |world, _, it: Progress| {
+        task!("unreal", settings: [SNAPSHOTS; "variant" = "none"], |world, _, it: Progress| {
             milestone store(world).complete() > 0 => ("K completes a snapshot", "K 完成一个快照");
             it.is_unreal => ("its balances never occurred together while it was taken", "其中的各个余额在快照期间从未同时出现");
         }),
-        task!("save-disk", [WAL; "variant" = "none"], |_, step, it: Progress| {
+        task!("save-disk", settings: [WAL; "variant" = "none"], |_, step, it: Progress| {
             milestone it.is_page_lost => ("a page write fails", "一次数据页写入失败");
             once has!(step, Note::SyncFailed) => ("the sync of a checkpoint reports it", "检查点的同步报告了这个错误");
             has!(step, Note::Resumed) => ("D then finishes a recovery", "随后 D 完成恢复");
         }),
-        task!("half-undone", [WAL; "variant" = "none"], |_, _, it: Progress| {
+        task!("half-undone", settings: [WAL; "variant" = "none"], |_, _, it: Progress| {
             milestone it.crashes() >= 2
                 => ("D crashes twice while it recovers: {} so far", "D 在恢复期间崩溃两次：已有 {} 次", it.crashes());
             it.has_survived_two_crashes => ("D then finishes that recovery", "随后 D 完成这次恢复");
         }),
-        task!("torn", [WAL; "variant" = "none"], |_, step, it: Progress| {
+        task!("torn", settings: [WAL; "variant" = "none"], |_, step, it: Progress| {
             it.is_torn => ("D crashes in the middle of a write", "D 在写入途中崩溃");
             has!(step, Note::Logged(_, Entry::End(_))) => ("the next recovery undoes a transfer", "随后的恢复撤销了一笔转账");
         }),
-        task!("break-markers", [SNAPSHOTS; "variant" = "no-markers"], breaks "snapshot-sums"),
-        task!("break-order", [SNAPSHOTS; "variant" = "unordered"], breaks "snapshot-sums"),
-        task!("break-file", [CHECKPOINTS; "variant" = "in-place"], breaks "money"),
-        task!("break-page", [WAL; "variant" = "page-before-log", "flush_ms" = 1000], breaks "recovered-exactly"),
-        task!("break-sync", [WAL; "variant" = "sync-retried"], breaks "durable"),
-        task!("break-answer", [WAL; "variant" = "ack-before-log", "flush_ms" = 1000], breaks "durable"),
-        task!("break-redo", [WAL; "variant" = "redo-blind"], breaks "recovered-exactly"),
-        task!("build-line", [CHECKPOINTS; "rule" = "line", "variant" = "none"], answered()),
-        task!("build-marker", ["mode" = "snapshots", "rule" = "marker", "variant" = "none"], answered()),
-        task!("build-log", [WAL; "rule" = "log", "variant" = "none"], answered()),
+        task!("break-markers", settings: [SNAPSHOTS; "variant" = "no-markers"], breaks "snapshot-sums"),
+        task!("break-order", settings: [SNAPSHOTS; "variant" = "unordered"], breaks "snapshot-sums"),
+        task!("break-file", settings: [CHECKPOINTS; "variant" = "in-place"], breaks "money"),
+        task!("break-page", settings: [WAL; "variant" = "page-before-log", "flush_ms" = 1000], breaks "recovered-exactly"),
+        task!("break-sync", settings: [WAL; "variant" = "sync-retried"], breaks "durable"),
+        task!("break-answer", settings: [WAL; "variant" = "ack-before-log", "flush_ms" = 1000], breaks "durable"),
+        task!("break-redo", settings: [WAL; "variant" = "redo-blind"], breaks "recovered-exactly"),
+        task!("build-line", settings: [CHECKPOINTS; "rule" = "line", "variant" = "none"], answered()),
+        task!("build-marker", settings: ["mode" = "snapshots", "rule" = "marker", "variant" = "none"], answered()),
+        task!("build-log", settings: [WAL; "rule" = "log", "variant" = "none"], answered()),
     ]
 }
 
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Bank>> {
     vec![
-        mistake!("last-checkpoint", "zigzag", [], |_, step| has!(step, Note::Restored { lost: 1.., .. })),
-        mistake!("alone", "orphan", [], |_, step| has!(step, Note::Orphan(..))),
-        mistake!("more", "many", ["rate" = 20, "gap_ms" = 600], |_, step| has!(step, Note::Restored { lost: 2.., .. })),
-        mistake!("detects", "unnoticed", [], when_lasting::<Bank>(Micros::from_s(3), |world| is_down(world, P2) && !is_recovering(world))),
-        mistake!("balances", "catch", [SNAPSHOTS;], |world, _| money(world).is_some_and(|(held, _)| held < total(world))),
-        mistake!("instant", "unreal", [SNAPSHOTS;], solves "unreal"),
-        mistake!("noon", "break-markers", [SNAPSHOTS; "variant" = "no-markers"], breaks "snapshot-sums"),
-        mistake!("table", "build-log", [WAL;], |world, step| is_in_table(world, step) == Some(false)),
-        mistake!("aborts", "half-undone.tempting", [WAL;], |_, step| has!(step, Note::Logged(_, Entry::Clr(..)))),
-        mistake!("retry", "break-sync", [WAL; "variant" = "sync-retried"], breaks "durable"),
-        mistake!("any-disk", "lying-disk", [WAL;], breaks "durable"),
+        mistake!("last-checkpoint", script: "zigzag", settings: [], |_, step| has!(step, Note::Restored { lost: 1.., .. })),
+        mistake!("alone", script: "orphan", settings: [], |_, step| has!(step, Note::Orphan(..))),
+        mistake!("more", script: "many", settings: ["rate" = 20, "gap_ms" = 600], |_, step| has!(step, Note::Restored { lost: 2.., .. })),
+        mistake!("detects", script: "unnoticed", settings: [], when_lasting::<Bank>(Micros::from_s(3), |world| is_down(world, P2) && !is_recovering(world))),
+        mistake!("balances", script: "catch", settings: [SNAPSHOTS;], |world, _| money(world).is_some_and(|(held, _)| held < total(world))),
+        mistake!("instant", script: "unreal", settings: [SNAPSHOTS;], solves "unreal"),
+        mistake!("noon", script: "break-markers", settings: [SNAPSHOTS; "variant" = "no-markers"], breaks "snapshot-sums"),
+        mistake!("table", script: "build-log", settings: [WAL;], |world, step| is_in_table(world, step) == Some(false)),
+        mistake!("aborts", script: "half-undone.tempting", settings: [WAL;], |_, step| has!(step, Note::Logged(_, Entry::Clr(..)))),
+        mistake!("retry", script: "break-sync", settings: [WAL; "variant" = "sync-retried"], breaks "durable"),
+        mistake!("any-disk", script: "lying-disk", settings: [WAL;], breaks "durable"),
     ]
 }
 

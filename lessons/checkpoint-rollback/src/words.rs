@@ -141,21 +141,74 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     let with = |en, zh, number: &u32| numbered(lang.pick(en, zh), *number);
     kit::messages! { wanted, match message {
-        Ask(_, request) => Client Asks "r" "on_ask" {This::request(request, lang)};
-        Answer((_, reply)) => Client Answers "o" "on_answer" {This::reply(reply, lang)};
-        Data(_, _, Load::Payment(it)) => Data Asks "$" "on_data" ("pay", "付款") + {(coins(it.amount, lang), MONEY)},
-            {with("payment of", "付款", &it.amount)};
-        Data(_, _, Load::Marker(index, _)) => Vote Asks "M" "on_marker" ("marker", "标记"), {with("marker of snapshot", "标记：快照", index)};
-        Ack(_, next) => Data Acks "a" "on_ack" ("received", "已收到"), {with("acknowledged up to message", "已确认至消息", next)};
-        Begin(epoch, _) => Control Asks "B" "record" ("start a snapshot", "发起快照"), {with("start a snapshot, epoch", "发起快照，纪元", epoch)};
-        Part(_, part) => Control Answers "P" "on_part" ("my record", "我的记录"), {with("part of snapshot", "局部记录：快照", &part.state.index)};
-        Stored(_, index) => Control Acks "a" "on_stored" ("stored", "已保存"), {with("stored the part of snapshot", "已保存局部记录：快照", index)};
-        Recover(epoch) => Control Asks "!" "on_recover" ("memory lost", "内存已丢失"), {with("memory lost, epoch", "内存已丢失，纪元", epoch)};
-        Stop(epoch) => Control Asks "S" "on_stop" ("stop", "停止"), {with("stop, epoch", "停止，纪元", epoch)};
-        Report(epoch, _) => Control Answers "V" "on_report" ("my states", "我的各个状态"), {with("report, epoch", "报告，纪元", epoch)};
-        Restore(epoch, _) => Control Asks "R" "on_restore" ("restore", "恢复状态"), {with("restore, epoch", "恢复，纪元", epoch)};
-        Restored(epoch) => Control Acks "a" "on_restored" ("restored", "已恢复"), {with("restored, epoch", "已恢复，纪元", epoch)};
-        Resume(epoch) => Control Asks "G" "resume" ("resume", "继续工作"), {with("resume, epoch", "继续，纪元", epoch)};
+        Ask(_, request) => {
+            kind: Client, exchange: Asks, letters: "r", handler: "on_ask",
+            label: {This::request(request, lang)},
+        }
+        Answer((_, reply)) => {
+            kind: Client, exchange: Answers, letters: "o", handler: "on_answer",
+            label: {This::reply(reply, lang)},
+        }
+        Data(_, _, Load::Payment(it)) => {
+            kind: Data, exchange: Asks, letters: "$", handler: "on_data",
+            label: ("pay", "付款"), badge: (coins(it.amount, lang), MONEY),
+            description: {with("payment of", "付款", &it.amount)},
+        }
+        Data(_, _, Load::Marker(index, _)) => {
+            kind: Vote, exchange: Asks, letters: "M", handler: "on_marker",
+            label: ("marker", "标记"),
+            description: {with("marker of snapshot", "标记：快照", index)},
+        }
+        Ack(_, next) => {
+            kind: Data, exchange: Acks, letters: "a", handler: "on_ack",
+            label: ("received", "已收到"),
+            description: {with("acknowledged up to message", "已确认至消息", next)},
+        }
+        Begin(epoch, _) => {
+            kind: Control, exchange: Asks, letters: "B", handler: "record",
+            label: ("start a snapshot", "发起快照"),
+            description: {with("start a snapshot, epoch", "发起快照，纪元", epoch)},
+        }
+        Part(_, part) => {
+            kind: Control, exchange: Answers, letters: "P", handler: "on_part",
+            label: ("my record", "我的记录"),
+            description: {with("part of snapshot", "局部记录：快照", &part.state.index)},
+        }
+        Stored(_, index) => {
+            kind: Control, exchange: Acks, letters: "a", handler: "on_stored",
+            label: ("stored", "已保存"),
+            description: {with("stored the part of snapshot", "已保存局部记录：快照", index)},
+        }
+        Recover(epoch) => {
+            kind: Control, exchange: Asks, letters: "!", handler: "on_recover",
+            label: ("memory lost", "内存已丢失"),
+            description: {with("memory lost, epoch", "内存已丢失，纪元", epoch)},
+        }
+        Stop(epoch) => {
+            kind: Control, exchange: Asks, letters: "S", handler: "on_stop",
+            label: ("stop", "停止"),
+            description: {with("stop, epoch", "停止，纪元", epoch)},
+        }
+        Report(epoch, _) => {
+            kind: Control, exchange: Answers, letters: "V", handler: "on_report",
+            label: ("my states", "我的各个状态"),
+            description: {with("report, epoch", "报告，纪元", epoch)},
+        }
+        Restore(epoch, _) => {
+            kind: Control, exchange: Asks, letters: "R", handler: "on_restore",
+            label: ("restore", "恢复状态"),
+            description: {with("restore, epoch", "恢复，纪元", epoch)},
+        }
+        Restored(epoch) => {
+            kind: Control, exchange: Acks, letters: "a", handler: "on_restored",
+            label: ("restored", "已恢复"),
+            description: {with("restored, epoch", "已恢复，纪元", epoch)},
+        }
+        Resume(epoch) => {
+            kind: Control, exchange: Asks, letters: "G", handler: "resume",
+            label: ("resume", "继续工作"),
+            description: {with("resume, epoch", "继续，纪元", epoch)},
+        }
     }}
 }
 
@@ -163,40 +216,105 @@ pub fn note(note: &Note, world: Option<&Sim>, lang: Lang) -> NoteRow {
     use Note::*;
     let amount = |it: &Payment| coins(it.amount, lang);
     kit::notes! { world, lang, match note {
-        Rejected => Minor ("cannot carry out the request", "无法执行请求");
-        Paid(it) => Minor ("pays {} to P{}", "向 P{1} 付款 {0}", amount(it), it.to);
-        Received(it) => Minor ("receives {} from P{}", "收到 P{1} 付来的 {0}", amount(it), it.from);
-        Caught(it) => Major ("records {} from P{} as in transit", "把 P{1} 付来的 {0}记为在途", amount(it), it.from), moment "in transit" "在途";
-        Saved(index) => Minor ("saves checkpoint {index}", "保存检查点 {index}"), mark Commit, moment "checkpoint" "检查点";
-        Forced => Minor ("must save a checkpoint before it accepts a payment", "必须先保存检查点，才能接受付款");
-        Recorded(index) => Minor ("records its balance for snapshot {index}", "把余额记入快照 {index}"), mark Role, moment "records" "记录";
-        Complete(index) => Major ("completes snapshot {index}", "完成快照 {index}"), mark Commit, moment "complete" "快照完成";
-        Stopping(_) => Major ("begins a recovery, and tells every process to stop", "开始恢复，要求所有进程停止"),
-            mark Role, begins ("seeks a line", "寻找恢复线") {CONTROL};
-        Orphan(from, to) => Major ("moves P{to} back, because it holds an orphan payment that P{from} will not remember sending",
-            "让 P{to} 回退，因为它收下了一笔 P{from} 将不记得发出过的付款（孤儿消息）"), moment "orphan" "孤儿消息";
-        Line => Minor ("chooses the recovery line, the states to continue from", "选定恢复线，即各进程要从哪个状态继续"),
-            mark Role, begins ("restores the line", "按恢复线回滚") {UNDONE};
-        Restored { kept: true, .. } => Minor ("keeps its current state", "保留当前状态");
-        Restored { lost: 0, .. } => Major ("rolls back to an earlier state", "回滚到较早的状态"), moment "rolls back" "回滚";
-        Restored { lost, .. } => Major ("rolls back, and discards {lost} of its checkpoints", "回滚，并丢弃 {lost} 个检查点"),
-            moment "rolls back" "回滚";
-        Resumed => Major ("finishes the recovery", "完成恢复"), mark Role, ends state;
-        Logged(lsn, it @ Entry::Clr(..)) => Major
-            ("undoes part of an unfinished transfer with log record {lsn} ({})", "用日志记录 {lsn}（{}）撤销未完成转账的一次修改", entry(it, lang)),
-            moment "undo" "撤销", begins ("undoes", "撤销") {UNDONE};
-        Logged(lsn, it) => Detail ("logs record {lsn} ({})", "追加记录 {lsn}（{}）", entry(it, lang));
-        Flushed(lsn) => Detail ("writes its log to disk up to record {lsn}", "将日志刷盘至记录 {lsn}"), moment "flush" "刷盘";
-        Confirmed(.., it) => Minor ("confirms the transfer of {} from A{} to A{}", "确认从 A{1} 到 A{2} 的转账，金额为 {0}",
-            it.amount, shown(it.from), shown(it.to)), mark Commit;
-        PageWritten(page) => Detail ("writes page {} to disk", "把数据页 {} 写入磁盘", shown(*page)), moment "page written" "写入数据页";
-        PageLost(page) => Major ("fails to write page {} to disk", "未能把数据页 {} 写入磁盘", shown(*page));
-        SyncFailed => Major ("learns from a sync that a page write has failed", "在同步时得知有数据页写入失败"), mark Role;
-        MasterMoved(lsn) => Minor ("completes a checkpoint at log record {lsn}", "在日志记录 {lsn} 处完成检查点"),
-            mark Commit, moment "checkpoint" "检查点";
-        Redone(lsn, Some(it)) => Major ("redoes the change to A{} in log record {lsn}", "重做日志记录 {lsn} 对 A{} 的修改", shown(it.account)),
-            moment "redo" "重做", begins ("redoes", "重做") {CONTROL};
-        Redone(lsn, None) => Detail ("has nothing to redo for log record {lsn}", "无需重做日志记录 {lsn}");
+        Rejected => { rank: Minor, text: ("cannot carry out the request", "无法执行请求") }
+        Paid(it) => { rank: Minor, text: ("pays {} to P{}", "向 P{1} 付款 {0}", amount(it), it.to) }
+        Received(it) => { rank: Minor, text: ("receives {} from P{}", "收到 P{1} 付来的 {0}", amount(it), it.from) }
+        Caught(it) => {
+            rank: Major, text: ("records {} from P{} as in transit", "把 P{1} 付来的 {0}记为在途", amount(it), it.from),
+            history_label: ("in transit", "在途"),
+        }
+        Saved(index) => {
+            rank: Minor, text: ("saves checkpoint {index}", "保存检查点 {index}"),
+            timeline_mark: Commit, history_label: ("checkpoint", "检查点"),
+        }
+        Forced => {
+            rank: Minor, text: ("must save a checkpoint before it accepts a payment", "必须先保存检查点，才能接受付款"),
+        }
+        Recorded(index) => {
+            rank: Minor, text: ("records its balance for snapshot {index}", "把余额记入快照 {index}"),
+            timeline_mark: Role, history_label: ("records", "记录"),
+        }
+        Complete(index) => {
+            rank: Major, text: ("completes snapshot {index}", "完成快照 {index}"),
+            timeline_mark: Commit, history_label: ("complete", "快照完成"),
+        }
+        Stopping(_) => {
+            rank: Major, text: ("begins a recovery, and tells every process to stop", "开始恢复，要求所有进程停止"),
+            timeline_mark: Role, begins_state: ("seeks a line", "寻找恢复线"), tint: CONTROL,
+        }
+        Orphan(from, to) => {
+            rank: Major,
+            text: (
+                "moves P{to} back, because it holds an orphan payment that P{from} will not remember sending",
+                "让 P{to} 回退，因为它收下了一笔 P{from} 将不记得发出过的付款（孤儿消息）",
+            ),
+            history_label: ("orphan", "孤儿消息"),
+        }
+        Line => {
+            rank: Minor,
+            text: ("chooses the recovery line, the states to continue from", "选定恢复线，即各进程要从哪个状态继续"),
+            timeline_mark: Role, begins_state: ("restores the line", "按恢复线回滚"), tint: UNDONE,
+        }
+        Restored { kept: true, .. } => { rank: Minor, text: ("keeps its current state", "保留当前状态") }
+        Restored { lost: 0, .. } => {
+            rank: Major, text: ("rolls back to an earlier state", "回滚到较早的状态"),
+            history_label: ("rolls back", "回滚"),
+        }
+        Restored { lost, .. } => {
+            rank: Major, text: ("rolls back, and discards {lost} of its checkpoints", "回滚，并丢弃 {lost} 个检查点"),
+            history_label: ("rolls back", "回滚"),
+        }
+        Resumed => { rank: Major, text: ("finishes the recovery", "完成恢复"), timeline_mark: Role, ends_state: true }
+        Logged(lsn, it @ Entry::Clr(..)) => {
+            rank: Major,
+            text: (
+                "undoes part of an unfinished transfer with log record {lsn} ({})",
+                "用日志记录 {lsn}（{}）撤销未完成转账的一次修改",
+                entry(it, lang),
+            ),
+            history_label: ("undo", "撤销"), begins_state: ("undoes", "撤销"), tint: UNDONE,
+        }
+        Logged(lsn, it) => { rank: Detail, text: ("logs record {lsn} ({})", "追加记录 {lsn}（{}）", entry(it, lang)) }
+        Flushed(lsn) => {
+            rank: Detail, text: ("writes its log to disk up to record {lsn}", "将日志刷盘至记录 {lsn}"),
+            history_label: ("flush", "刷盘"),
+        }
+        Confirmed(.., it) => {
+            rank: Minor,
+            text: (
+                "confirms the transfer of {} from A{} to A{}",
+                "确认从 A{1} 到 A{2} 的转账，金额为 {0}",
+                it.amount, shown(it.from), shown(it.to),
+            ),
+            timeline_mark: Commit,
+        }
+        PageWritten(page) => {
+            rank: Detail, text: ("writes page {} to disk", "把数据页 {} 写入磁盘", shown(*page)),
+            history_label: ("page written", "写入数据页"),
+        }
+        PageLost(page) => {
+            rank: Major, text: ("fails to write page {} to disk", "未能把数据页 {} 写入磁盘", shown(*page)),
+        }
+        SyncFailed => {
+            rank: Major, text: ("learns from a sync that a page write has failed", "在同步时得知有数据页写入失败"),
+            timeline_mark: Role,
+        }
+        MasterMoved(lsn) => {
+            rank: Minor, text: ("completes a checkpoint at log record {lsn}", "在日志记录 {lsn} 处完成检查点"),
+            timeline_mark: Commit, history_label: ("checkpoint", "检查点"),
+        }
+        Redone(lsn, Some(it)) => {
+            rank: Major,
+            text: (
+                "redoes the change to A{} in log record {lsn}",
+                "重做日志记录 {lsn} 对 A{} 的修改",
+                shown(it.account),
+            ),
+            history_label: ("redo", "重做"), begins_state: ("redoes", "重做"), tint: CONTROL,
+        }
+        Redone(lsn, None) => {
+            rank: Detail, text: ("has nothing to redo for log record {lsn}", "无需重做日志记录 {lsn}"),
+        }
     }}
 }
 

@@ -3,9 +3,10 @@
 use crate::protocol::{CLIENT, ClockSync, Note, Request, S1, Variant};
 use engine::i18n::Text;
 use engine::sim::{Latency, LinkSettings, Micros, Random, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param, told};
 
 /// The stream of the write's moment, apart from those of the world.
@@ -13,10 +14,12 @@ const MOMENT: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static SETTINGS: [Param; 2] = [
-    param!("trip_ms", 2..=100 "ms", 20, "Round trip (δ)", "往返时间（δ）",
-        "From a question to its reply.", "从发出询问到收到回复。"),
-    param!("allowance_ppm", 200..=10_000 "ppm", 10_000, "Drift allowance (ρ)", "漂移上限（ρ）",
-        "10,000 is 1 %. Spanner's paper uses 200.", "10000 即 1%。Spanner 的论文用的是 200。"),
+    param!("trip_ms", 2..=100 "ms", default: 20,
+        label: ("Round trip (δ)", "往返时间（δ）"),
+        help: ("From a question to its reply.", "从发出询问到收到回复。")),
+    param!("allowance_ppm", 200..=10_000 "ppm", default: 10_000,
+        label: ("Drift allowance (ρ)", "漂移上限（ρ）"),
+        help: ("10,000 is 1 %. Spanner's paper uses 200.", "10000 即 1%。Spanner 的论文用的是 200。")),
 ];
 
 #[rustfmt::skip]
@@ -27,10 +30,10 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     y: axis(Text::new("Commit wait", "提交等待"), "ms"),
     params: &SETTINGS,
     points: |_| vec![5.0, 10.0, 20.0, 30.0, 45.0, 60.0],
-    series: |_| vec![line(Text::new("measured", "实测"), 2)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(2) }],
     trial: wait_ms,
     summary: Summary::Mean,
-    theory: &[curve(Text::new("((1+ρ)δ + ρP) / (1−ρ)", "((1+ρ)δ + ρP) / (1−ρ)"), 2, 0, mean_wait_ms)],
+    theory: &[Theory { label: Text::new("((1+ρ)δ + ρP) / (1−ρ)", "((1+ρ)δ + ρP) / (1−ρ)"), tint: Tint(2), about: Some(0), value: mean_wait_ms }],
     trials: 300,
 }];
 

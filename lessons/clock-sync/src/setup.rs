@@ -16,58 +16,80 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "ignores-trip" "Ignores the round trip" "忽略往返时间"
-        [] breaks "contains" in 20, shown [] by 1;
-    "any-reply" "Takes any reply" "任何回复都接受"
-        [] breaks "contains" in 300, shown [] by 1;
-    "wall-clock" "Measures by the wall clock" "用日历时钟计时"
-        [] breaks "contains" in 100, shown [] by 1;
-    "trusts-estimate" "Trusts its estimate" "相信估计值"
-        [] breaks "contains" in 100, shown [] by 1;
-    "no-wait" "No commit wait" "没有提交等待"
-        ["mode" = "commit"] breaks "order" in 300, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::IgnoresTrip => {
+        id: "ignores-trip",
+        label: ("Ignores the round trip", "忽略往返时间"),
+        breaks: "contains",
+        found_within_runs: 20,
+        example_seed: 1,
+    }
+    Variant::AnyReply => {
+        id: "any-reply",
+        label: ("Takes any reply", "任何回复都接受"),
+        breaks: "contains",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::WallClock => {
+        id: "wall-clock",
+        label: ("Measures by the wall clock", "用日历时钟计时"),
+        breaks: "contains",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::TrustsEstimate => {
+        id: "trusts-estimate",
+        label: ("Trusts its estimate", "相信估计值"),
+        breaks: "contains",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoWait => {
+        id: "no-wait",
+        label: ("No commit wait", "没有提交等待"),
+        settings: ["mode" = "commit"],
+        breaks: "order",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 6] = [
-    Variant::None,
-    Variant::IgnoresTrip,
-    Variant::AnyReply,
-    Variant::WallClock,
-    Variant::TrustsEstimate,
-    Variant::NoWait,
-];
-
 built! {
-    "interval" {
-        Wrong "wall" Variant::WallClock;
-        Needed "trip" Variant::IgnoresTrip;
-        Idle "negative" Variant::RefusesNegativeTrip;
-        Needed "open" Variant::AnyReply;
-        Wrong "estimate" Variant::TrustsEstimate;
-        Needed "drift" Variant::IgnoresDrift;
+    rule "interval" {
+        line "wall" => { role: Wrong, if_included: Variant::WallClock }
+        line "trip" => { role: Needed, if_left_out: Variant::IgnoresTrip }
+        line "negative" => { role: Idle, if_included: Variant::RefusesNegativeTrip }
+        line "open" => { role: Needed, if_left_out: Variant::AnyReply }
+        line "estimate" => { role: Wrong, if_included: Variant::TrustsEstimate }
+        line "drift" => { role: Needed, if_left_out: Variant::IgnoresDrift }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 6] = [
-    param!("mode", among ["sync" "One server" "一台服务器", "commit" "Two servers and a client" "两台服务器和一个客户端"], "sync",
-        "System", "系统",
-        "With a client, the servers stamp its writes.",
-        "有客户端时，服务器为它的写入打时间戳。"),
+    param!("mode",
+        among [
+            "sync" => ("One server", "一台服务器"),
+            "commit" => ("Two servers and a client", "两台服务器和一个客户端"),
+        ],
+        default: "sync",
+        label: ("System", "系统"),
+        help: ("With a client, the servers stamp its writes.", "有客户端时，服务器为它的写入打时间戳。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("poll_ms", 3_000..=60_000 "ms", 10_000, "Synchronise every", "同步间隔",
-        "How often a server asks the time server.",
-        "服务器每隔多久询问一次时间服务器。"),
-    param!("allowance_ppm", 0..=50_000 "ppm", 10_000, "Drift allowance (ρ)", "漂移上限（ρ）",
-        "By how many parts per million a clock is assumed to run wrong at most. 10,000 is 1 %, far more than for a real clock.",
-        "假定时钟的快慢最多偏差百万分之几。10000 即 1%，远大于真实的时钟。"),
-    param!("latency_ms", 1..=200 "ms", 10, "A message takes", "消息用时",
-        "The same in both directions, until you change a link.",
-        "两个方向相同，除非你改动某条链路。"),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("poll_ms", 3_000..=60_000 "ms", default: 10_000,
+        label: ("Synchronise every", "同步间隔"),
+        help: ("How often a server asks the time server.", "服务器每隔多久询问一次时间服务器。")),
+    param!("allowance_ppm", 0..=50_000 "ppm", default: 10_000,
+        label: ("Drift allowance (ρ)", "漂移上限（ρ）"),
+        help: (
+            "By how many parts per million a clock is assumed to run wrong at most. 10,000 is 1 %, far more than for a real clock.",
+            "假定时钟的快慢最多偏差百万分之几。10000 即 1%，远大于真实的时钟。",
+        )),
+    param!("latency_ms", 1..=200 "ms", default: 10,
+        label: ("A message takes", "消息用时"),
+        help: ("The same in both directions, until you change a link.", "两个方向相同，除非你改动某条链路。")),
     param!("rule", built of RULES),
 ];
 
@@ -91,7 +113,7 @@ impl Lesson for This {
             has_writes: chosen.get("mode") == 1,
             poll: chosen.ms("poll_ms"),
             allowance_ppm: chosen.get("allowance_ppm") as i32,
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     /// Delays are fixed, so that every error on the stage has a cause that the reader can see.

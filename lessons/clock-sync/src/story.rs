@@ -80,5 +80,5 @@ fn synchronise(world: &World<ClockSync>, id: NodeId) -> Option<Input> {
 
 /// A part of a server's row in the chart.
 fn charted(seen: &Seen<'_, ClockSync>, part: fn(&Chart, NodeId) -> Option<Subject>, id: NodeId) -> Option<Subject> {
-    seen.at_end(part(&Chart::of(seen.world), id).unwrap_or(Subject::node(id)))
+    seen.once_card_reached(part(&Chart::of(seen.world), id).unwrap_or(Subject::node(id)))
 }

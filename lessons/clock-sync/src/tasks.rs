@@ -15,30 +15,30 @@ const LONG_WAIT_MS: i64 = 1_000;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<ClockSync>> {
     vec![
-        task!("wrong", ["variant" = "none", "mode" = "sync"], |_, step, it: Progress| {
+        task!("wrong", settings: ["variant" = "none", "mode" = "sync"], |_, step, it: Progress| {
             never step.iter().any(touches_clock) => ("no clock is set, sped up or slowed", "没有时钟被拨动、加快或减慢");
             it.error >= WRONG_MS
                 => ("a reply leaves S1 {WRONG_MS} ms wrong (last: {} ms)", "一条回复让 S1 相差 {WRONG_MS} ms（上次：{} ms）", it.error);
         }),
-        task!("even", ["variant" = "none", "mode" = "sync", "latency_ms" = 10], |_, step, it: Progress| {
+        task!("even", settings: ["variant" = "none", "mode" = "sync", "latency_ms" = 10], |_, step, it: Progress| {
             never step.iter().any(touches_clock) => ("no clock is set, sped up or slowed", "没有时钟被拨动、加快或减慢");
             it.trip >= SLOW_TRIP_MS
                 => ("a round trip takes {SLOW_TRIP_MS} ms (last: {} ms)", "往返用时达到 {SLOW_TRIP_MS} ms（上次：{} ms）", it.trip);
             it.error <= EVEN_ERROR_MS
                 => ("it leaves S1 at most {} ms wrong (last: {} ms)", "S1 随后相差不超过 {} ms（上次：{} ms）", EVEN_ERROR_MS, it.error);
         }),
-        task!("escape", ["variant" = "none", "mode" = "sync"], |world, _| {
+        task!("escape", settings: ["variant" = "none", "mode" = "sync"], |world, _| {
             milestone interval(world, S1).is_some() => ("S1 has an interval", "S1 有了区间");
             // Clocks also drift between steps, where nothing is graded: `once` keeps the box empty until the next.
             once is_outside(world, S1) => ("true time is outside it", "真实时间在区间之外");
         }),
-        task!("wait", ["variant" = "none", "mode" = "commit", "allowance_ppm" = 10_000], |_, step, it: Progress| {
+        task!("wait", settings: ["variant" = "none", "mode" = "commit", "allowance_ppm" = 10_000], |_, step, it: Progress| {
             never step.iter().any(touches_clock) => ("no clock is set, sped up or slowed", "没有时钟被拨动、加快或减慢");
             milestone once it.width >= LONG_WAIT_MS => ("a write is stamped while the interval is a second wide", "打时间戳时区间宽达一秒");
             it.has_waited_long => ("it is answered after a second's wait", "它等待一秒之后得到答复");
         }),
-        task!("reverse", ["variant" = "no-wait", "mode" = "commit"], breaks "order"),
-        task!("build-interval", ["rule" = "interval", "variant" = "none", "mode" = "sync"], |world, step| {
+        task!("reverse", settings: ["variant" = "no-wait", "mode" = "commit"], breaks "order"),
+        task!("build-interval", settings: ["rule" = "interval", "variant" = "none", "mode" = "sync"], |world, step| {
             milestone interval(world, S1).is_some() => ("S1 has an interval", "S1 有了区间");
             tells_time_on_request(step) => ("S1 tells the time when you ask it", "S1 应你的请求报出时间");
         }),
@@ -48,9 +48,9 @@ pub fn tasks() -> Vec<Task<ClockSync>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<ClockSync>> {
     vec![
-        mistake!("exact", "wrong", [], solves "wrong"),
-        mistake!("repeat", "repeat", [], when(is_wrong_without_offset)),
-        mistake!("stamps", "variant.no-wait", ["variant" = "no-wait", "mode" = "commit"], breaks "order"),
+        mistake!("exact", script: "wrong", settings: [], solves "wrong"),
+        mistake!("repeat", script: "repeat", settings: [], when(is_wrong_without_offset)),
+        mistake!("stamps", script: "variant.no-wait", settings: ["variant" = "no-wait", "mode" = "commit"], breaks "order"),
     ]
 }
 

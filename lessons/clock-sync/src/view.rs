@@ -9,18 +9,20 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, Params, Picture};
-use kit::{arc, key_of, row, talks};
+use kit::{arc, key_of, memory_row, talks};
 
 impl Picture for ClockSyncLesson {
     type Memo = ();
     const SHOWS_CLOCKS: bool = true;
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
-        let chart = |wide, tall| Zone::new(Form::Backdrop(AREA), [], Spot::dots(wide), Spot::dots(tall));
+        let chart =
+            |wide, tall| Zone::of(Form::Backdrop(AREA), []).on_laptop(Spot::dots(wide)).on_phone(Spot::dots(tall));
         if !Self::protocol(params).has_writes {
             let one = |id, [wide, tall]: [[f64; 2]; 2], rows: u8| {
-                let spot = |[x, y]: [f64; 2], width, rows| Spot::new([x, y, x, y], width, rows);
-                Zone::new(Form::Line, [id], spot(wide, 210.0, rows), spot(tall, 164.0, rows.min(3)))
+                let spot =
+                    |[x, y]: [f64; 2], width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+                Zone::of(Form::Line, [id]).on_laptop(spot(wide, 210.0, rows)).on_phone(spot(tall, 164.0, rows.min(3)))
             };
             return vec![
                 one(TIME, [[0.0, 0.139], [0.0, 0.0]], 1),
@@ -29,12 +31,9 @@ impl Picture for ClockSyncLesson {
             ];
         }
         let line = |nodes: [NodeId; 2], wide, tall| {
-            Zone::new(
-                Form::Line,
-                nodes,
-                Spot::new([0.0, wide, 0.4, wide], 200.0, 2),
-                Spot::new([0.0, tall, 1.0, tall], 170.0, 2),
-            )
+            Zone::of(Form::Line, nodes)
+                .on_laptop(Spot::on_stage().x(0.0..=0.4).y(wide).box_width_px(200.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(tall).box_width_px(170.0).box_rows(2))
         };
         vec![
             line([CLIENT, TIME], 0.02, 0.0),
@@ -126,7 +125,7 @@ fn sync_facts(world: &World<ClockSync>, id: NodeId, server: &Server, lang: Lang,
                 (trip_label, trip),
                 (lang.pick("wall clock", "日历时钟"), Some(wall_us(world, id))),
             ];
-            rows.map(|(name, us)| row(name, us.map_or_else(unknown, in_ms), false))
+            rows.map(|(name, us)| memory_row(name, us.map_or_else(unknown, in_ms)))
         });
 }
 

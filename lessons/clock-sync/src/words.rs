@@ -37,30 +37,64 @@ pub fn error(ahead_ms: i64, lang: Lang) -> String {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     kit::messages! { wanted, match message {
-        Ask { .. } => Control Asks "?" "on_ask" ("what time?", "几点了？");
-        Time { time_us, .. } => Control Answers "T" "on_time" ("it is {} ms", "现在是 {} ms", ms(*time_us));
-        Write { .. } => Client Asks "W" "on_write" ("write", "写入");
-        Committed { stamp_us, .. } => Client Answers "ok" "on_committed" ("done: stamp {}", "完成：时间戳 {}", ms(*stamp_us));
+        Ask { .. } => {
+            kind: Control, exchange: Asks, letters: "?", handler: "on_ask",
+            label: ("what time?", "几点了？"),
+        }
+        Time { time_us, .. } => {
+            kind: Control, exchange: Answers, letters: "T", handler: "on_time",
+            label: ("it is {} ms", "现在是 {} ms", ms(*time_us)),
+        }
+        Write { .. } => { kind: Client, exchange: Asks, letters: "W", handler: "on_write", label: ("write", "写入") }
+        Committed { stamp_us, .. } => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "on_committed",
+            label: ("done: stamp {}", "完成：时间戳 {}", ms(*stamp_us)),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World<ClockSync>>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Asked => Minor ("asks T for the time", "向 T 询问时间"), moment "asks" "询问";
-        Answered { time_us } => Detail ("answers that it is {} ms", "回答：现在是 {} ms", ms(*time_us));
-        Synchronised { offset_us, trip_us, .. } => Major
-            ("measures a round trip of {} ms, and corrects its clock by {}", "测得往返时间 {} ms，把时钟校正 {}", ms(*trip_us), signed(*offset_us)),
-            mark Commit, moment "reply" "回复";
-        Ignored => Minor ("ignores a reply that does not answer its open question", "忽略一条回复，因为它回答的不是当前的询问"), moment "ignores" "忽略";
-        Read { earliest_us, latest_us } => Detail
-            ("says that it is between {} and {} ms", "说现在是 {} 到 {} ms 之间", ms(*earliest_us), ms(*latest_us));
-        Unsynchronised => Detail ("cannot tell the time before it has synchronised", "还没有同步，说不出时间");
-        Stamped { stamp_us, .. } => Minor ("gives a write the stamp {}", "给写入打上时间戳 {}", ms(*stamp_us)),
-            mark Role, begins ("waits", "等待") {Tint(1)};
-        Committed { waited_us, .. } => Major ("answers the write after a wait of {} ms", "等待 {} ms 后答复写入", ms(*waited_us)),
-            mark Commit, ends state;
-        Declined => Minor ("cannot take this request now", "现在不能受理这个请求");
+        Asked => { rank: Minor, text: ("asks T for the time", "向 T 询问时间"), history_label: ("asks", "询问") }
+        Answered { time_us } => { rank: Detail, text: ("answers that it is {} ms", "回答：现在是 {} ms", ms(*time_us)) }
+        Synchronised { offset_us, trip_us, .. } => {
+            rank: Major,
+            text: (
+                "measures a round trip of {} ms, and corrects its clock by {}",
+                "测得往返时间 {} ms，把时钟校正 {}",
+                ms(*trip_us), signed(*offset_us),
+            ),
+            timeline_mark: Commit, history_label: ("reply", "回复"),
+        }
+        Ignored => {
+            rank: Minor,
+            text: (
+                "ignores a reply that does not answer its open question",
+                "忽略一条回复，因为它回答的不是当前的询问",
+            ),
+            history_label: ("ignores", "忽略"),
+        }
+        Read { earliest_us, latest_us } => {
+            rank: Detail,
+            text: (
+                "says that it is between {} and {} ms",
+                "说现在是 {} 到 {} ms 之间",
+                ms(*earliest_us), ms(*latest_us),
+            ),
+        }
+        Unsynchronised => {
+            rank: Detail, text: ("cannot tell the time before it has synchronised", "还没有同步，说不出时间"),
+        }
+        Stamped { stamp_us, .. } => {
+            rank: Minor, text: ("gives a write the stamp {}", "给写入打上时间戳 {}", ms(*stamp_us)),
+            timeline_mark: Role, begins_state: ("waits", "等待"), tint: Tint(1),
+        }
+        Committed { waited_us, .. } => {
+            rank: Major, text: ("answers the write after a wait of {} ms", "等待 {} ms 后答复写入", ms(*waited_us)),
+            timeline_mark: Commit, ends_state: true,
+        }
+        Declined => { rank: Minor, text: ("cannot take this request now", "现在不能受理这个请求") }
     }}
 }
 

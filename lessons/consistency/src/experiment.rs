@@ -5,9 +5,10 @@ use crate::store::{R1, X, session};
 use engine::i18n::Text;
 use engine::protocols::variants::Variants;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, NodeId, Random, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param};
 
 /// The stream of the choice of a replica, apart from those of the world.
@@ -15,10 +16,12 @@ const CHOICE: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static LAG: [Param; 2] = [
-    param!("nodes", 2..=3, 3, "Replicas (N)", "副本数（N）",
-        "The read goes to a random one.", "读取随机发往其中一个。"),
-    param!("lag_ms", 20..=500 "ms", 100, "Delay of a copy, mean (m)", "复制的平均延迟（m）",
-        "The delay is exponential.", "延迟服从指数分布。"),
+    param!("nodes", 2..=3, default: 3,
+        label: ("Replicas (N)", "副本数（N）"),
+        help: ("The read goes to a random one.", "读取随机发往其中一个。")),
+    param!("lag_ms", 20..=500 "ms", default: 100,
+        label: ("Delay of a copy, mean (m)", "复制的平均延迟（m）"),
+        help: ("The delay is exponential.", "延迟服从指数分布。")),
 ];
 
 #[rustfmt::skip]
@@ -30,14 +33,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &LAG,
     points: |_| vec![0.0, 25.0, 50.0, 100.0, 200.0, 300.0, 500.0],
     series: |_| vec![
-        line(Text::new("without a token", "没有令牌"), 5),
-        line(Text::new("with a token", "有令牌"), 3),
+        Series { label: Text::new("without a token", "没有令牌"), tint: Tint(5) },
+        Series { label: Text::new("with a token", "有令牌"), tint: Tint(3) },
     ],
     trial: misses,
     summary: Summary::Share,
     theory: &[
-        curve(Text::new("the replica is behind", "副本尚未收到"), 5, 0, is_behind),
-        curve(Text::new("never", "从不"), 3, 1, |_, _| Some(0.0)),
+        Theory { label: Text::new("the replica is behind", "副本尚未收到"), tint: Tint(5), about: Some(0), value: is_behind },
+        Theory { label: Text::new("never", "从不"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
     ],
     trials: 2_000,
 }];

@@ -16,29 +16,53 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "sticky-timer" "A timer in place of the token" "用定时器代替令牌"
-        ["mode" = "eventual", "own_writes" = "on", "ask_every_ms" = 400] breaks "own-writes" in 100, shown ["ask_every_ms" = 0] by 1;
-    "token-of-writes" "Reads do not raise the token" "读取不更新令牌"
-        ["mode" = "causal", "ask_every_ms" = 400] breaks "causal" in 100, shown ["ask_every_ms" = 0] by 1;
-    "token-in-memory" "The token is kept in memory" "令牌只存在内存里"
-        ["mode" = "causal", "ask_every_ms" = 400] breaks "causal" in 300, shown ["ask_every_ms" = 0] by 1;
-    "local-read" "Any replica answers reads" "任何副本都直接答复读取"
-        ["mode" = "linearizable", "ask_every_ms" = 400] breaks "linearizable" in 100, shown ["ask_every_ms" = 0] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::StickyTimer => {
+        id: "sticky-timer",
+        label: ("A timer in place of the token", "用定时器代替令牌"),
+        settings: ["mode" = "eventual", "own_writes" = "on", "ask_every_ms" = 400],
+        breaks: "own-writes",
+        found_within_runs: 100,
+        example_settings: ["ask_every_ms" = 0],
+        example_seed: 1,
+    }
+    Variant::TokenOfWrites => {
+        id: "token-of-writes",
+        label: ("Reads do not raise the token", "读取不更新令牌"),
+        settings: ["mode" = "causal", "ask_every_ms" = 400],
+        breaks: "causal",
+        found_within_runs: 100,
+        example_settings: ["ask_every_ms" = 0],
+        example_seed: 1,
+    }
+    Variant::TokenInMemory => {
+        id: "token-in-memory",
+        label: ("The token is kept in memory", "令牌只存在内存里"),
+        settings: ["mode" = "causal", "ask_every_ms" = 400],
+        breaks: "causal",
+        found_within_runs: 300,
+        example_settings: ["ask_every_ms" = 0],
+        example_seed: 1,
+    }
+    Variant::LocalRead => {
+        id: "local-read",
+        label: ("Any replica answers reads", "任何副本都直接答复读取"),
+        settings: ["mode" = "linearizable", "ask_every_ms" = 400],
+        breaks: "linearizable",
+        found_within_runs: 100,
+        example_settings: ["ask_every_ms" = 0],
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 5] =
-    [Variant::None, Variant::StickyTimer, Variant::TokenOfWrites, Variant::TokenInMemory, Variant::LocalRead];
-
 built! {
-    "token" in ["nodes" = 3, "clients" = 3, "ask_every_ms" = 400] {
-        Needed "writes" Variant::TokenOfReads;
-        Needed "reads" Variant::TokenOfWrites;
-        Idle "replace" Variant::ReplacesToken;
-        Needed "disk" Variant::TokenInMemory;
-        Wrong "impatient" Variant::RepeatsWithoutToken;
-        Needed "copies" Variant::CopiesDoNotWait;
+    rule "token", search_settings: ["nodes" = 3, "clients" = 3, "ask_every_ms" = 400] {
+        line "writes" => { role: Needed, if_left_out: Variant::TokenOfReads }
+        line "reads" => { role: Needed, if_left_out: Variant::TokenOfWrites }
+        line "replace" => { role: Idle, if_included: Variant::ReplacesToken }
+        line "disk" => { role: Needed, if_left_out: Variant::TokenInMemory }
+        line "impatient" => { role: Wrong, if_included: Variant::RepeatsWithoutToken }
+        line "copies" => { role: Needed, if_left_out: Variant::CopiesDoNotWait }
     }
 }
 
@@ -52,40 +76,61 @@ pub const ALL: &[Setting] = given!["own_writes" = "on", "monotonic_reads" = "on"
 
 #[rustfmt::skip]
 static PARAMS: [Param; 12] = [
-    param!("mode", among [
-            "eventual" "Eventual" "最终一致", "causal" "Causal" "因果一致",
-            "sequential" "Sequential" "顺序一致", "linearizable" "Linearizable" "可线性化"
-        ], "eventual", "Level", "一致性级别",
-        "A stronger level allows fewer old answers, and waits more often.",
-        "级别越强，允许的旧答案越少，等待也越多。"),
-    param!("nodes", 2..=3, 2, "Replicas", "副本数",
-        "Each has a copy of x and of y.",
-        "每个副本都存有 x 和 y。"),
-    param!("clients", 2..=3, 2, "Clients", "客户端数",
-        "Each uses one replica, until it moves to another.",
-        "每个客户端使用一个副本，直到改用另一个。"),
+    param!("mode",
+        among [
+            "eventual" => ("Eventual", "最终一致"),
+            "causal" => ("Causal", "因果一致"),
+            "sequential" => ("Sequential", "顺序一致"),
+            "linearizable" => ("Linearizable", "可线性化"),
+        ],
+        default: "eventual",
+        label: ("Level", "一致性级别"),
+        help: (
+            "A stronger level allows fewer old answers, and waits more often.",
+            "级别越强，允许的旧答案越少，等待也越多。",
+        )),
+    param!("nodes", 2..=3, default: 2,
+        label: ("Replicas", "副本数"),
+        help: ("Each has a copy of x and of y.", "每个副本都存有 x 和 y。")),
+    param!("clients", 2..=3, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("Each uses one replica, until it moves to another.", "每个客户端使用一个副本，直到改用另一个。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("own_writes", flag, 0, "Read your writes", "读己之写",
-        "A read waits for the client's own writes. All levels above eventual include this.",
-        "读取要等到客户端自己的写入到达。高于最终一致的级别都包含这一条。"),
-    param!("monotonic_reads", flag, 0, "Monotonic reads", "单调读",
-        "A read waits for what the client has read before. All levels above eventual include this.",
-        "读取要等到客户端此前读到的内容到达。高于最终一致的级别都包含这一条。"),
-    param!("monotonic_writes", flag, 0, "Monotonic writes", "单调写",
-        "A write waits for the client's earlier writes. All levels above eventual include this.",
-        "写入要等到客户端更早的写入到达。高于最终一致的级别都包含这一条。"),
-    param!("follow_reads", flag, 0, "Writes follow reads", "写跟随读",
-        "A write waits for what the client has read before. All levels above eventual include this.",
-        "写入要等到客户端此前读到的内容到达。高于最终一致的级别都包含这一条。"),
-    param!(latency 1..=1_000, 50),
-    param!("resend_ms", 100..=5_000 "ms", 2_000, "Resend after", "重发间隔",
-        "How long a node waits for an answer or a confirmation.",
-        "节点等待答复或确认的时间。"),
-    param!("ask_every_ms", 0..=60_000 "ms", 0, "Each client asks every", "客户端自动请求间隔",
-        "The mean time between random reads, writes and moves. Zero turns them off.",
-        "随机读取、写入或改用副本的平均间隔。0 表示不自动请求。"),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("own_writes", flag, default: 0,
+        label: ("Read your writes", "读己之写"),
+        help: (
+            "A read waits for the client's own writes. All levels above eventual include this.",
+            "读取要等到客户端自己的写入到达。高于最终一致的级别都包含这一条。",
+        )),
+    param!("monotonic_reads", flag, default: 0,
+        label: ("Monotonic reads", "单调读"),
+        help: (
+            "A read waits for what the client has read before. All levels above eventual include this.",
+            "读取要等到客户端此前读到的内容到达。高于最终一致的级别都包含这一条。",
+        )),
+    param!("monotonic_writes", flag, default: 0,
+        label: ("Monotonic writes", "单调写"),
+        help: (
+            "A write waits for the client's earlier writes. All levels above eventual include this.",
+            "写入要等到客户端更早的写入到达。高于最终一致的级别都包含这一条。",
+        )),
+    param!("follow_reads", flag, default: 0,
+        label: ("Writes follow reads", "写跟随读"),
+        help: (
+            "A write waits for what the client has read before. All levels above eventual include this.",
+            "写入要等到客户端此前读到的内容到达。高于最终一致的级别都包含这一条。",
+        )),
+    param!(latency 1..=1_000, default: 50),
+    param!("resend_ms", 100..=5_000 "ms", default: 2_000,
+        label: ("Resend after", "重发间隔"),
+        help: ("How long a node waits for an answer or a confirmation.", "节点等待答复或确认的时间。")),
+    param!("ask_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Each client asks every", "客户端自动请求间隔"),
+        help: (
+            "The mean time between random reads, writes and moves. Zero turns them off.",
+            "随机读取、写入或改用副本的平均间隔。0 表示不自动请求。",
+        )),
     param!("rule", built of RULES),
 ];
 
@@ -121,7 +166,7 @@ impl Lesson for This {
             guarantees: GUARANTEES.map(|key| chosen.is_on(key)),
             resend: chosen.ms("resend_ms"),
             period: chosen.ms("ask_every_ms"),
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
@@ -133,7 +178,7 @@ impl Lesson for This {
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let Store { level, guarantees, .. } = Self::protocol(params);
-        match NAMED.get(value as usize).filter(|_| key == "variant") {
+        match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
             None | Some(Variant::None) => true,
             Some(Variant::LocalRead) => level == Level::Linearizable,
             Some(_) => level != Level::Linearizable && (level > Level::Eventual || guarantees.contains(&true)),

@@ -11,11 +11,11 @@ use crate::words::content;
 use crate::{ConsistencyLesson as This, experiment, outlook, tasks};
 use engine::i18n::{Lang, Text, say};
 use engine::protocols::register::Command;
-use engine::sim::{Input, NodeId, World};
+use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Prediction, Seen, Teaching};
-use kit::{ask, noted, question};
+use kit::{Question, ask, noted};
 
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
@@ -57,7 +57,7 @@ fn c2(seen: &Seen<'_, Store>) -> NodeId {
 }
 
 fn values(seen: &Seen<'_, Store>) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().replica_ids().collect(), "values"))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().replica_ids().collect(), "values"))
 }
 
 /// What has become of the read of the client with this number.
@@ -96,7 +96,12 @@ const FOUND: &[Text] = &[
 
 /// A question on what a read finds.
 fn found(id: &'static str, when: fn(&World<Store>, Step) -> bool) -> Prediction<Store> {
-    question::<Store>(id, when, |_| FOUND.to_vec(), |_, step| Some(read(step)?.is_some().into()), 5, 2)
+    Question::<Store>::new(id)
+        .asked_when(when)
+        .options(|_| FOUND.to_vec())
+        .answer(|_, step| Some(read(step)?.is_some().into()))
+        .within(Micros::from_s(5))
+        .otherwise(2)
 }
 
 /// Whether the client with this number begins to read x at R2, which lacks the value that R1 has.

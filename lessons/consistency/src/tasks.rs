@@ -18,26 +18,26 @@ const CAUSAL: usize = 2;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Store>> {
     vec![
-        task!("old-read", ["mode" = "sequential", "variant" = "none"], not_linearizable()),
-        task!("no-order", ["mode" = "causal", "variant" = "none"], |_, _, it: Progress| {
+        task!("old-read", settings: ["mode" = "sequential", "variant" = "none"], not_linearizable()),
+        task!("no-order", settings: ["mode" = "causal", "variant" = "none"], |_, _, it: Progress| {
             milestone it.has_written => ("a write is answered", "有写入得到答复");
-            it.puts_out(Level::Sequential), lost it.history.is_cut_short => ("the lamp “sequential” is out", "“顺序一致”灯熄灭");
+            it.puts_out(Level::Sequential), impossible_if it.history.is_cut_short => ("the lamp “sequential” is out", "“顺序一致”灯熄灭");
         }),
-        task!("two-keys", ["mode" = "eventual", "monotonic_writes" = "off", "variant" = "none"], |_, step, it: Progress| {
+        task!("two-keys", settings: ["mode" = "eventual", "monotonic_writes" = "off", "variant" = "none"], |_, step, it: Progress| {
             is_each_key_sequential(&it.history) => ("x alone is sequential, and so is y", "x 和 y 单独看都顺序一致");
             it.history.fails(Level::Causal, &KEYS) => ("the lamp “causal” is out", "“因果一致”灯熄灭");
-            it.has_new_read && read(step).is_some(), lost it.history.is_cut_short
+            it.has_new_read && read(step).is_some(), impossible_if it.history.is_cut_short
                 => ("both hold when a read is answered", "一次读取得到答复时，以上两条都成立");
         }),
-        task!("long-wait", ["mode" = "causal", "variant" = "none"], |_, step, it: Progress| {
+        task!("long-wait", settings: ["mode" = "causal", "variant" = "none"], |_, step, it: Progress| {
             never step.iter().any(|record| record.crashed().is_some()) => ("no node crashes", "没有节点崩溃");
             milestone !it.waiting.is_empty() => ("a replica lets a read wait", "副本让一次读取等待");
             it.has_waited_long => ("that read is answered, at least 1 s later", "至少 1 秒之后，这次读取得到答复");
         }),
-        task!("sticky", ["mode" = "eventual", "own_writes" = "on", "variant" = "sticky-timer"], breaks "own-writes"),
-        task!("forget", ["mode" = "causal", "variant" = "token-in-memory"], breaks "causal"),
-        task!("local-read", ["mode" = "linearizable", "variant" = "local-read"], not_linearizable()),
-        task!("build-token", ["rule" = "token", "mode" = "causal", "variant" = "none"], |world, step| {
+        task!("sticky", settings: ["mode" = "eventual", "own_writes" = "on", "variant" = "sticky-timer"], breaks "own-writes"),
+        task!("forget", settings: ["mode" = "causal", "variant" = "token-in-memory"], breaks "causal"),
+        task!("local-read", settings: ["mode" = "linearizable", "variant" = "local-read"], not_linearizable()),
+        task!("build-token", settings: ["rule" = "token", "mode" = "causal", "variant" = "none"], |world, step| {
             world.protocol().replica_ids().all(|id| stored(world, id).vector == stored(world, R1).vector)
                 => ("all replicas have the same writes", "所有副本都有相同的写入");
             matches!(read(step), Some(Some(_))) => ("a read then returns a value", "此时一次读取返回一个值");
@@ -48,16 +48,16 @@ pub fn tasks() -> Vec<Task<Store>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Store>> {
     vec![
-        mistake!("own-write", "own-write", [], goes_out::<CAUSAL>()),
-        mistake!("fresh", "old-read", ["mode" = "sequential"], goes_out::<LINEARIZABLE>()),
-        mistake!("by-key", "two-keys", [], solves "two-keys"),
+        mistake!("own-write", script: "own-write", settings: [], goes_out::<CAUSAL>()),
+        mistake!("fresh", script: "old-read", settings: ["mode" = "sequential"], goes_out::<LINEARIZABLE>()),
+        mistake!("by-key", script: "two-keys", settings: [], solves "two-keys"),
     ]
 }
 
 fn not_linearizable() -> impl Monitor<Store> {
     checklist!(|_, _, it: Progress| {
         milestone it.has_written => ("a write is answered", "有写入得到答复");
-        it.puts_out(Level::Linearizable), lost it.history.is_cut_short => ("the lamp “linearizable” is out", "“可线性化”灯熄灭");
+        it.puts_out(Level::Linearizable), impossible_if it.history.is_cut_short => ("the lamp “linearizable” is out", "“可线性化”灯熄灭");
     })
 }
 

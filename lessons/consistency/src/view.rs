@@ -10,7 +10,7 @@ use engine::protocols::register::{Command, Key, Value};
 use engine::sim::{NodeId, Record, What, World};
 use kit::scene::{Fact, Form, Lamp, NodeKind, Operation, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ReadHistory};
-use kit::{arc, joined, row};
+use kit::{arc, disk_row, joined, row};
 
 impl Picture for ConsistencyLesson {
     type Memo = ();
@@ -21,13 +21,17 @@ impl Picture for ConsistencyLesson {
         let rows = 1 + u8::from(uses_tokens(&store));
         let row = |nodes: Vec<NodeId>, wide_y, tall_y| {
             let (wide_px, tall_px) = if nodes.len() > 2 { (140.0, 114.0) } else { (180.0, 132.0) };
-            let wide = Spot::new([0.0, wide_y, 0.39, wide_y], wide_px, rows);
-            Zone::new(Form::Line, nodes, wide, Spot::new([0.0, tall_y, 1.0, tall_y], tall_px, rows))
+            let wide = Spot::on_stage().x(0.0..=0.39).y(wide_y).box_width_px(wide_px).box_rows(rows);
+            Zone::of(Form::Line, nodes)
+                .on_laptop(wide)
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(tall_y).box_width_px(tall_px).box_rows(rows))
         };
         vec![
             row(store.replica_ids().collect(), 0.02, 0.0),
             row(store.client_ids().collect(), 1.0, if rows > 1 { 0.7 } else { 0.62 }),
-            Zone::new(Form::History, [], Spot::dots([0.535, 0.1, 0.99, 0.9]), Spot::dots([0.02, 0.79, 0.98, 0.995])),
+            Zone::of(Form::History, [])
+                .on_laptop(Spot::on_stage().x(0.535..=0.99).y(0.1..=0.9))
+                .on_phone(Spot::on_stage().x(0.02..=0.98).y(0.79..=0.995)),
         ]
     }
     fn lamps(world: &World<Store>, properties: &[Watch<Store>], lang: Lang) -> Vec<Lamp> {
@@ -121,9 +125,9 @@ fn replica_facts(world: &World<Store>, id: NodeId, lang: Lang, facts: &mut NodeF
         let stamps = stamps.map(|it| format!("{}: {}·R{}", it.key, it.stamp.counter, it.stamp.replica));
         let held = stored.held.iter().map(|it| content(it.key, Some(it.value)));
         [
-            row(lang.pick("stamps", "时间戳"), joined(stamps, ", "), true),
-            row(lang.pick("held back", "暂存"), joined(held, ", "), true),
-            row(lang.pick("unconfirmed writes", "未确认的写入数"), stored.unconfirmed.len().to_string(), true),
+            disk_row(lang.pick("stamps", "时间戳"), joined(stamps, ", ")),
+            disk_row(lang.pick("held back", "暂存"), joined(held, ", ")),
+            disk_row(lang.pick("unconfirmed writes", "未确认的写入数"), stored.unconfirmed.len().to_string()),
         ]
     });
 }

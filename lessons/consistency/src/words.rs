@@ -42,14 +42,32 @@ fn asking(operation: &Operation, lang: Lang) -> Capsule {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Message::Ask(operation) => Client Asks "Q" "on_ask" {asking(operation, lang)};
-        Message::Answer(it) if matches!(it.command, Command::Get { .. }) => Client Answers "A" "on_answer"
-            ("found", "读到") + {chip(it.command.key(), it.value)};
-        Message::Answer(_) => Client Answers "A" "on_answer" ("written", "已写入");
-        Message::Copy(write) => Data Asks "C" "on_copy" ("copy", "复制") + {chip(write.key, Some(write.value))},
-            ("copy of {}, with stamp {} of R{}", "复制 {}，时间戳 {}，来自 R{}",
-                content(write.key, Some(write.value)), write.stamp.counter, write.stamp.replica);
-        Message::Got(number) => Data Acks "ok" "on_got" ("got it", "收到"), ("got copy {number}", "已收到第 {number} 次复制");
+        Message::Ask(operation) => {
+            kind: Client, exchange: Asks, letters: "Q", handler: "on_ask",
+            label: {asking(operation, lang)},
+        }
+        Message::Answer(it) if matches!(it.command, Command::Get { .. }) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
+            label: ("found", "读到"), badge: chip(it.command.key(), it.value),
+        }
+        Message::Answer(_) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
+            label: ("written", "已写入"),
+        }
+        Message::Copy(write) => {
+            kind: Data, exchange: Asks, letters: "C", handler: "on_copy",
+            label: ("copy", "复制"), badge: chip(write.key, Some(write.value)),
+            description: (
+                "copy of {}, with stamp {} of R{}",
+                "复制 {}，时间戳 {}，来自 R{}",
+                content(write.key, Some(write.value)), write.stamp.counter, write.stamp.replica,
+            ),
+        }
+        Message::Got(number) => {
+            kind: Data, exchange: Acks, letters: "ok", handler: "on_got",
+            label: ("got it", "收到"),
+            description: ("got copy {number}", "已收到第 {number} 次复制"),
+        }
     }}
 }
 
@@ -58,21 +76,47 @@ pub fn note(note: &Note, world: Option<&World<Store>>, lang: Lang) -> NoteRow {
     let written = |write: &Write| content(write.key, Some(write.value));
     let number = |world: &World<Store>, id: &NodeId| world.protocol().number(*id);
     kit::notes! { world, lang, match note {
-        Began(command) => Detail ("begins to {}", "开始{}", register::request(command, lang));
+        Began(command) => { rank: Detail, text: ("begins to {}", "开始{}", register::request(command, lang)) }
         // The narration tells replies by itself.
-        Finished(Command::Get { key }, value) => Detail ("has read {}", "读到 {}", content(*key, *value)), mark Commit;
-        Finished(command, value) => Detail ("has written {}", "已写入 {}", content(command.key(), *value)), mark Commit;
-        Moved(to) => Major ("moves to R{to}", "改用 R{to}"), moment "moves" "换副本";
-        Repeated => Minor ("has no answer, and repeats its request", "没有收到答复，重发请求"), moment "repeats" "重发";
-        Declined => Minor ("cannot take this request now", "现在不能受理这个请求");
-        Accepted(client, write) => Major ("accepts {} from C{}", "接受 C{1} 写入的 {0}", written(write), number(world, client)),
-            begins {written(write)} {Tint::cycle(write.value.into())};
-        Applied(write) => Major ("gets {} from R{}", "从 R{1} 得到 {0}", written(write), write.stamp.replica), moment "copy" "复制";
-        Held(write) => Minor ("holds back {}, because an earlier write is missing", "因为还缺更早的写入，暂存 {}", written(write)),
-            moment "holds back" "暂存";
-        Waits(client, _) => Major ("lets C{} wait, because it lacks a write that the token names", "还缺令牌所要求的写入，让 C{} 等待",
-            number(world, client)), mark Role, moment "waits" "等待";
-        Forwarded(client) => Minor ("passes the request of C{} on to R1", "把 C{} 的请求转给 R1", number(world, client));
+        Finished(Command::Get { key }, value) => {
+            rank: Detail, text: ("has read {}", "读到 {}", content(*key, *value)),
+            timeline_mark: Commit,
+        }
+        Finished(command, value) => {
+            rank: Detail, text: ("has written {}", "已写入 {}", content(command.key(), *value)),
+            timeline_mark: Commit,
+        }
+        Moved(to) => { rank: Major, text: ("moves to R{to}", "改用 R{to}"), history_label: ("moves", "换副本") }
+        Repeated => {
+            rank: Minor, text: ("has no answer, and repeats its request", "没有收到答复，重发请求"),
+            history_label: ("repeats", "重发"),
+        }
+        Declined => { rank: Minor, text: ("cannot take this request now", "现在不能受理这个请求") }
+        Accepted(client, write) => {
+            rank: Major, text: ("accepts {} from C{}", "接受 C{1} 写入的 {0}", written(write), number(world, client)),
+            begins_state: {written(write)}, tint: Tint::cycle(write.value.into()),
+        }
+        Applied(write) => {
+            rank: Major, text: ("gets {} from R{}", "从 R{1} 得到 {0}", written(write), write.stamp.replica),
+            history_label: ("copy", "复制"),
+        }
+        Held(write) => {
+            rank: Minor,
+            text: ("holds back {}, because an earlier write is missing", "因为还缺更早的写入，暂存 {}", written(write)),
+            history_label: ("holds back", "暂存"),
+        }
+        Waits(client, _) => {
+            rank: Major,
+            text: (
+                "lets C{} wait, because it lacks a write that the token names",
+                "还缺令牌所要求的写入，让 C{} 等待",
+                number(world, client),
+            ),
+            timeline_mark: Role, history_label: ("waits", "等待"),
+        }
+        Forwarded(client) => {
+            rank: Minor, text: ("passes the request of C{} on to R1", "把 C{} 的请求转给 R1", number(world, client)),
+        }
     }}
 }
 

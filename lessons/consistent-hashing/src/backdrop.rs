@@ -14,7 +14,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Align, Mark, Point, Subject, Tint, decimal, on_circle};
 use kit::session::{Backdrop, NodeView, ViewRow};
-use kit::{is_down, key_of, phrases, row};
+use kit::{is_down, key_of, memory_row, phrases};
 
 /// Where the density begins; it grows outward.
 const DENSITY_FROM: f64 = 128.0;
@@ -380,7 +380,7 @@ fn rows(change: &Change, count: &Count, lang: Lang) -> Vec<ViewRow> {
         "S1 share", "S2 share", "S3 share", "S4 share", "S5 share",
         "S6 share", "S7 share", "S8 share", "S9 share", "S10 share",
     ];
-    let row = |name, value: String| row(name, value, false);
+    let row = |name, value: String| memory_row(name, value);
     let shares = change.now.iter().zip(&count.loads);
     let mut rows: Vec<ViewRow> =
         shares.filter_map(|(id, load)| Some(row(*NAMES.get(id.index())?, percent(*load)))).collect();

@@ -21,18 +21,18 @@ pub const KEY: Tint = Tint::NEUTRAL;
 fn ring(x: f64, y: f64, wide: [f64; 4], tall: [f64; 4]) -> Zone {
     let size = Point { x, y };
     let form = Form::Backdrop(Area { at: CENTRE, size });
-    Zone::new(form, [], Spot::dots(wide), Spot::dots(tall))
+    Zone::of(form, []).on_laptop(Spot::dots(wide)).on_phone(Spot::dots(tall))
 }
 
 fn spot([x, y]: [f64; 2], width_px: f64, rows: u8) -> Spot {
-    Spot::new([x, y, x, y], width_px, rows)
+    Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(rows)
 }
 
 /// In the first part each node stands near its point. Later the nodes have points everywhere, and stand in two rows
 /// with the routers between them.
 pub fn zones(config: &Ch) -> Vec<Zone> {
-    let one = |id, wide, tall| Zone::new(Form::Line, [id], wide, tall);
-    let line = |ids: &[NodeId], wide, tall| Zone::new(Form::Line, ids.to_vec(), wide, tall);
+    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
+    let line = |ids: &[NodeId], wide, tall| Zone::of(Form::Line, ids.to_vec()).on_laptop(wide).on_phone(tall);
     let (keeper, clients): (_, Vec<_>) = (config.keeper(), config.client_ids().collect());
     if is_idea(config) {
         let places = [
@@ -66,8 +66,8 @@ pub fn zones(config: &Ch) -> Vec<Zone> {
                 (1, 2, 4, _) => (x(1), x(2)),
                 _ => (x(places.start), x(places.end.saturating_sub(1))),
             };
-            let wide = Spot::new([0.54 + 0.46 * from, y, 0.54 + 0.46 * to, y], 124.0, 2);
-            line(&ids[places], wide, Spot::new([from, y, to, y], 85.0, 1))
+            let wide = Spot::on_stage().x(0.54 + 0.46 * from..=0.54 + 0.46 * to).y(y).box_width_px(124.0).box_rows(2);
+            line(&ids[places], wide, Spot::on_stage().x(from..=to).y(y).box_width_px(85.0).box_rows(1))
         };
         [part(0..members), part(members..ids.len()).aside()]
     };
@@ -78,8 +78,12 @@ pub fn zones(config: &Ch) -> Vec<Zone> {
         one(NodeId(keeper.0 + 1), spot([1.0, 0.66], 124.0, 0), spot([0.0, 0.715], 112.0, 0)).aside(),
         line(
             &clients,
-            Spot::new([1.0, 0.34, 1.0, 0.34 + 0.16 * beside], 124.0, u8::from(config.clients == 1)),
-            Spot::new([0.0, 0.285, 0.28 * beside, 0.285], 112.0 - 36.0 * beside, 0),
+            Spot::on_stage()
+                .x(1.0)
+                .y(0.34..=0.34 + 0.16 * beside)
+                .box_width_px(124.0)
+                .box_rows(u8::from(config.clients == 1)),
+            Spot::on_stage().x(0.0..=0.28 * beside).y(0.285).box_width_px(112.0 - 36.0 * beside),
         )
         .aside(),
         ring(302.0, 302.0, [0.0, 0.02, 0.425, 0.98], [0.46, 0.255, 0.99, 0.745]),

@@ -19,70 +19,115 @@ pub static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct system" "正确的系统";
-    "modulo" "Hash modulo N" "哈希取模"
-        [] breaks "affected-arcs" in 100, shown ["nodes" = 4, "clients" = 1] by 2;
-    "one-point" "One point per node" "每个节点只有一个点"
-        [] breaks "balance" in 100, shown ["nodes" = 4, "clients" = 1] by 4;
-    "same-machine" "Replicas on one machine" "副本落在同一台机器"
-        [] breaks "readable" in 1_000, shown ["nodes" = 3, "clients" = 1] by 17;
-    "stale-router" "A router with a stale ring" "路由器使用过时的环"
-        [] breaks "readable" in 100, shown ["nodes" = 3, "clients" = 1] by 218;
-    "last-node" "Always the last node" "总是最后一个节点"
-        [] breaks "balance" in 100, shown ["nodes" = 4, "clients" = 1] by 4;
+    Variant::None => { label: ("Correct system", "正确的系统") }
+    Variant::Modulo => {
+        id: "modulo",
+        label: ("Hash modulo N", "哈希取模"),
+        breaks: "affected-arcs",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 4, "clients" = 1],
+        example_seed: 2,
+    }
+    Variant::OnePoint => {
+        id: "one-point",
+        label: ("One point per node", "每个节点只有一个点"),
+        breaks: "balance",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 4, "clients" = 1],
+        example_seed: 4,
+    }
+    Variant::SameMachine => {
+        id: "same-machine",
+        label: ("Replicas on one machine", "副本落在同一台机器"),
+        breaks: "readable",
+        found_within_runs: 1_000,
+        example_settings: ["nodes" = 3, "clients" = 1],
+        example_seed: 17,
+    }
+    Variant::StaleRouter => {
+        id: "stale-router",
+        label: ("A router with a stale ring", "路由器使用过时的环"),
+        breaks: "readable",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 3, "clients" = 1],
+        example_seed: 218,
+    }
+    Variant::LastNode => {
+        id: "last-node",
+        label: ("Always the last node", "总是最后一个节点"),
+        breaks: "balance",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 4, "clients" = 1],
+        example_seed: 4,
+    }
 }
 
 built! {
-    "owner" {
-        Wrong "remainder" Variant::Modulo;
-        Needed "points" Variant::OnePoint;
-        Idle "sorted" Variant::NodesSorted;
-        Needed "next" Variant::LastNode;
-        Needed "machines" Variant::SameMachine;
+    rule "owner" {
+        line "remainder" => { role: Wrong, if_included: Variant::Modulo }
+        line "points" => { role: Needed, if_left_out: Variant::OnePoint }
+        line "sorted" => { role: Idle, if_included: Variant::NodesSorted }
+        line "next" => { role: Needed, if_left_out: Variant::LastNode }
+        line "machines" => { role: Needed, if_left_out: Variant::SameMachine }
     }
 }
 
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 12] = [
-    param!("nodes", 3..=8, 5, "Storage nodes", "存储节点数",
-        "Members of the ring at the start; two more stand by.",
-        "一开始在环中的节点数，另有两个备用节点。"),
+    param!("nodes", 3..=8, default: 5,
+        label: ("Storage nodes", "存储节点数"),
+        help: ("Members of the ring at the start; two more stand by.", "一开始在环中的节点数，另有两个备用节点。")),
     param!("variant", variants VARIANTS,
-        "Gets one thing wrong, so that you can see why the correct design matters.",
-        "故意做错一件事，看看正确的做法有何用处。"),
-    param!("scheme", among from 1 [
-        "ring" "Ring" "哈希环",
-        "bounded" "Ring with bounded loads" "有界负载的环",
-        "rendezvous" "Rendezvous" "会合哈希",
-        "jump" "Jump" "跳跃哈希",
-        "maglev" "Maglev" "Maglev 哈希",
-        "idea" "Ring, basic idea only" "哈希环（基本思路）",
-    ], "ring", "Placement", "放置方法",
-        "Decides which node has a key.",
-        "决定一个键归哪个节点。"),
-    param!("vnodes", 1..=256, 64, "Points per node", "每个节点的点数",
-        "Also called virtual nodes. With V points, shares differ by about 1/√V. But the more points, the more likely it is that any few crashes hit every replica of some keys.",
-        "也叫虚拟节点。取 V 个点时，各节点份额的相对偏差约为 1/√V。但点越多，几个节点同时崩溃时，就越可能有键失去全部副本。"),
-    param!("replicas", 1..=3, 3, "Replicas (R)", "副本数（R）",
-        "Each key is stored on this many different nodes.",
-        "每个键存放在这么多个不同的节点上。"),
-    param!("load_percent", 100..=300 "%", 125, "Load factor", "负载系数",
-        "With bounded loads, no node owns more than this percentage of the mean, rounded up.",
-        "有界负载时，任何节点拥有的键数都不超过平均值的这一百分比（向上取整）。"),
-    param!("clients", 1..=2, 1, "Clients", "客户端数",
-        "Each sends one request at a time.",
-        "每个客户端一次只发一个请求。"),
-    param!(latency 1..=30, 12),
-    param!("ask_every_ms", 0..=60_000 "ms", 0, "Each client asks every", "客户端自动请求间隔",
-        "Zero: clients send requests only when you tell them to.",
-        "0 表示只在你要求时才发请求。"),
+        help: (
+            "Gets one thing wrong, so that you can see why the correct design matters.",
+            "故意做错一件事，看看正确的做法有何用处。",
+        )),
+    param!("scheme",
+        among from 1 [
+            "ring" => ("Ring", "哈希环"),
+            "bounded" => ("Ring with bounded loads", "有界负载的环"),
+            "rendezvous" => ("Rendezvous", "会合哈希"),
+            "jump" => ("Jump", "跳跃哈希"),
+            "maglev" => ("Maglev", "Maglev 哈希"),
+            "idea" => ("Ring, basic idea only", "哈希环（基本思路）"),
+        ],
+        default: "ring",
+        label: ("Placement", "放置方法"),
+        help: ("Decides which node has a key.", "决定一个键归哪个节点。")),
+    param!("vnodes", 1..=256, default: 64,
+        label: ("Points per node", "每个节点的点数"),
+        help: (
+            "Also called virtual nodes. With V points, shares differ by about 1/√V. But the more points, the more likely it is that any few crashes hit every replica of some keys.",
+            "也叫虚拟节点。取 V 个点时，各节点份额的相对偏差约为 1/√V。但点越多，几个节点同时崩溃时，就越可能有键失去全部副本。",
+        )),
+    param!("replicas", 1..=3, default: 3,
+        label: ("Replicas (R)", "副本数（R）"),
+        help: ("Each key is stored on this many different nodes.", "每个键存放在这么多个不同的节点上。")),
+    param!("load_percent", 100..=300 "%", default: 125,
+        label: ("Load factor", "负载系数"),
+        help: (
+            "With bounded loads, no node owns more than this percentage of the mean, rounded up.",
+            "有界负载时，任何节点拥有的键数都不超过平均值的这一百分比（向上取整）。",
+        )),
+    param!("clients", 1..=2, default: 1,
+        label: ("Clients", "客户端数"),
+        help: ("Each sends one request at a time.", "每个客户端一次只发一个请求。")),
+    param!(latency 1..=30, default: 12),
+    param!("ask_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Each client asks every", "客户端自动请求间隔"),
+        help: ("Zero: clients send requests only when you tell them to.", "0 表示只在你要求时才发请求。")),
     param!("rule", built of RULES),
-    param!(edition "In edition 1, a ring of only R nodes never refills a node that lost its disk.",
-        "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。"),
-    param!("story", among ["usual" "Nodes join" "节点加入", "virtual-nodes" "Virtual nodes" "虚拟节点"], "usual", "Story", "故事",
-        "Chooses the cards and the questions. The system is the same.",
-        "只决定卡片和问题，系统不变。"),
+    param!(edition,
+        help: (
+            "In edition 1, a ring of only R nodes never refills a node that lost its disk.",
+            "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。",
+        )),
+    param!("story",
+        among ["usual" => ("Nodes join", "节点加入"), "virtual-nodes" => ("Virtual nodes", "虚拟节点")],
+        default: "usual",
+        label: ("Story", "故事"),
+        help: ("Chooses the cards and the questions. The system is the same.", "只决定卡片和问题，系统不变。")),
 ];
 
 /// The setting that selects the first part. It is a separate value, so that links that predate this part keep their
@@ -131,7 +176,7 @@ impl Lesson for HashingLesson {
 
     fn protocol(params: &Params) -> Ch {
         let chosen = params.of(&PARAMS);
-        let mut variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         if params.is_first_edition(&PARAMS) {
             variants = variants.and(Variant::FirstEdition.into());
         }

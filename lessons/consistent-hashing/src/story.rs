@@ -19,7 +19,7 @@ use kit::session::experiment::Experiment;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
 use kit::session::{Aftermath, Lesson, Outlook, Params, Prediction, Seen, Teaching};
-use kit::{ask, noted};
+use kit::{Question, ask, noted};
 
 type Script = kit::session::story::Script<Ch>;
 type Card = kit::session::story::Card<Ch>;
@@ -74,7 +74,7 @@ fn tells_idea(params: &Params) -> bool {
 
 /// Also the stories' fallback, since a reader who interferes may come to a card by another way.
 fn middle(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    seen.at_end(MIDDLE)
+    seen.once_card_reached(MIDDLE)
 }
 
 fn member_ids(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
@@ -153,18 +153,16 @@ fn is_known_to_all(world: &World<Ch>, ring: &View) -> bool {
 
 /// How many keys will have another owner when a node joins.
 fn moved_question() -> Prediction<Ch> {
-    Prediction {
-        id: "moved",
-        when: joins,
-        options: shares_of_the_keys,
-        decided: |world, records| {
+    Question::<Ch>::new("moved")
+        .asked_when(joins)
+        .options(shares_of_the_keys)
+        .answer(|world, records| {
             committed(world, records)?;
             let (moved, keys) = (moved(world)?, usize::from(world.protocol().keys));
             Some(usize::from(moved > keys / 3) + usize::from(moved > 2 * keys / 3))
-        },
-        horizon: Micros::from_s(5),
-        otherwise: 3,
-    }
+        })
+        .within(Micros::from_s(5))
+        .otherwise(3)
 }
 
 /// The ring before the one that has just been committed, as a node has it that has not heard yet.

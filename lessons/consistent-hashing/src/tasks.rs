@@ -20,24 +20,24 @@ const SOURCES: usize = 3;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Ch>> {
     vec![
-        task!("take-in", [PLACED; "variant" = "none"], |world, _, it: Progress| {
+        task!("take-in", settings: [PLACED; "variant" = "none"], |world, _, it: Progress| {
             milestone it.best_spare(world).is_some_and(|id| it.sources(id) >= SOURCES) => (|lang| it.spare_words(world, lang));
             it.has_joined => ("a ring with that node takes effect", "包含该节点的环生效");
         }),
-        task!("read-on", [PLACED; "variant" = "none"], |world, step| {
+        task!("read-on", settings: [PLACED; "variant" = "none"], |world, step| {
             milestone key_to_read(world).is_some() => (|lang| stored_words(world, lang));
             milestone key_to_read(world).is_some_and(|key| is_owner_down(world, key)) => (|lang| owner_words(world, lang));
             reads_past_the_owner(world, step) => ("another node answers a read with its value", "另一个节点应答读取，给出它的值");
         }),
-        task!("out-of-reach", [PLACED; "variant" = "none"], |world, _, it: Progress| {
+        task!("out-of-reach", settings: [PLACED; "variant" = "none"], |world, _, it: Progress| {
             milestone !it.acknowledged.is_empty() => (|lang| it.acknowledged_words(world, lang));
             it.acknowledged.iter().any(|key| replicas_left(world, *key).is_empty()) => (|lang| it.replica_words(world, lang));
         }),
-        task!("break-modulo", [PLACED; "variant" = "modulo"], breaks "affected-arcs"),
-        task!("break-points", [PLACED; "variant" = "one-point"], breaks "balance"),
-        task!("break-machine", [PLACED; "variant" = "same-machine"], breaks "readable"),
-        task!("break-router", [PLACED; "variant" = "stale-router"], breaks "readable"),
-        task!("build-owner", [PLACED; "rule" = "owner", "variant" = "none"], |_, step| {
+        task!("break-modulo", settings: [PLACED; "variant" = "modulo"], breaks "affected-arcs"),
+        task!("break-points", settings: [PLACED; "variant" = "one-point"], breaks "balance"),
+        task!("break-machine", settings: [PLACED; "variant" = "same-machine"], breaks "readable"),
+        task!("break-router", settings: [PLACED; "variant" = "stale-router"], breaks "readable"),
+        task!("build-owner", settings: [PLACED; "rule" = "owner", "variant" = "none"], |_, step| {
             written(step).next().is_some() => ("a write is acknowledged", "写入得到确认");
         }),
     ]
@@ -46,12 +46,12 @@ pub fn tasks() -> Vec<Task<Ch>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Ch>> {
     vec![
-        mistake!("modulo-is-fine", "break-modulo", ["variant" = "modulo"], |world, step| committed(world, step).is_some() && most_moved(world)),
-        mistake!("relieves-all", "relieves-one", ["variant" = "one-point"], when_remembered(relieves_one_only)),
-        mistake!("writes-go-on", "write-waits", [], when_remembered(write_waits)),
-        mistake!("all-at-once", "old-ring", [], when_remembered(refused_then_written)),
-        mistake!("crash-moves", "back-in-time", [], when_remembered(back_in_time)),
-        mistake!("last-node", "one-has-all", ["variant" = "last-node"], when_remembered(one_has_all)),
+        mistake!("modulo-is-fine", script: "break-modulo", settings: ["variant" = "modulo"], |world, step| committed(world, step).is_some() && most_moved(world)),
+        mistake!("relieves-all", script: "relieves-one", settings: ["variant" = "one-point"], when_remembered(relieves_one_only)),
+        mistake!("writes-go-on", script: "write-waits", settings: [], when_remembered(write_waits)),
+        mistake!("all-at-once", script: "old-ring", settings: [], when_remembered(refused_then_written)),
+        mistake!("crash-moves", script: "back-in-time", settings: [], when_remembered(back_in_time)),
+        mistake!("last-node", script: "one-has-all", settings: ["variant" = "last-node"], when_remembered(one_has_all)),
     ]
 }
 

@@ -14,11 +14,13 @@ use kit::session::experiment::{Axis, Experiment, Summary, Theory};
 use kit::sweep::{axis, lines, wrong};
 
 #[rustfmt::skip]
-static REPLICAS: [Param; 1] = [param!("nodes", 2..=8, 2, "Replicas (n)", "副本数（n）",
-    "Each addition goes to a random replica.", "每次累加随机选择一个副本。")];
+static REPLICAS: [Param; 1] = [param!("nodes", 2..=8, default: 2,
+    label: ("Replicas (n)", "副本数（n）"),
+    help: ("Each addition goes to a random replica.", "每次累加随机选择一个副本。"))];
 #[rustfmt::skip]
-static DUPLICATION: [Param; 1] = [param!("duplication", 0..=50 "%", 0, "Duplication (d)", "重复率（d）",
-    "It applies only to operations that are sent once.", "仅作用于只发送一次的操作。")];
+static DUPLICATION: [Param; 1] = [param!("duplication", 0..=50 "%", default: 0,
+    label: ("Duplication (d)", "重复率（d）"),
+    help: ("It applies only to operations that are sent once.", "仅作用于只发送一次的操作。"))];
 
 /// The colours of the series, in order.
 const TINTS: [Tint; 4] = [Tint(5), Tint(3), Tint(2), Tint(7)];

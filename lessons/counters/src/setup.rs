@@ -16,71 +16,130 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "plain-lww" "The last writer wins" "最后写入者胜" []
-        breaks "no-lost-add" in 20, shown ["nodes" = 2] by 0;
-    "merge-adds" "The merge adds" "合并时相加" []
-        breaks "never-over" in 20, shown ["nodes" = 2] by 0;
-    "one-map" "One number per slot" "每个槽位只有一个数" []
-        breaks "no-lost-add" in 20, shown ["nodes" = 2] by 0;
-    "retries-elsewhere" "Retries at another replica" "换一个副本重试" []
-        breaks "never-over" in 50, shown ["nodes" = 2] by 0;
-    "slot-forgotten" "Own slot only in memory" "自己的槽位只在内存中" []
-        breaks "no-lost-add" in 20, shown ["nodes" = 2] by 0;
-    "ops-undeduped" "No check for duplicates" "操作不去重" ["mode" = "op"]
-        breaks "never-over" in 20, shown ["nodes" = 2] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::PlainLww => {
+        id: "plain-lww",
+        label: ("The last writer wins", "最后写入者胜"),
+        breaks: "no-lost-add",
+        found_within_runs: 20,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
+    Variant::MergeAdds => {
+        id: "merge-adds",
+        label: ("The merge adds", "合并时相加"),
+        breaks: "never-over",
+        found_within_runs: 20,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
+    Variant::OneMap => {
+        id: "one-map",
+        label: ("One number per slot", "每个槽位只有一个数"),
+        breaks: "no-lost-add",
+        found_within_runs: 20,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
+    Variant::RetriesElsewhere => {
+        id: "retries-elsewhere",
+        label: ("Retries at another replica", "换一个副本重试"),
+        breaks: "never-over",
+        found_within_runs: 50,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
+    Variant::SlotForgotten => {
+        id: "slot-forgotten",
+        label: ("Own slot only in memory", "自己的槽位只在内存中"),
+        breaks: "no-lost-add",
+        found_within_runs: 20,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
+    Variant::OpsUndeduped => {
+        id: "ops-undeduped",
+        label: ("No check for duplicates", "操作不去重"),
+        settings: ["mode" = "op"],
+        breaks: "never-over",
+        found_within_runs: 20,
+        example_settings: ["nodes" = 2],
+        example_seed: 0,
+    }
 }
 
 built! {
-    "merge" {
-        Wrong "sum" Variant::MergeAdds;
-        Needed "larger" Variant::KnownKept;
-        Wrong "theirs" Variant::Overwrites;
-        Wrong "mean" Variant::Averages;
-        Idle "equal" Variant::EqualSkipped;
-        Needed "new" Variant::NewIgnored;
+    rule "merge" {
+        line "sum" => { role: Wrong, if_included: Variant::MergeAdds }
+        line "larger" => { role: Needed, if_left_out: Variant::KnownKept }
+        line "theirs" => { role: Wrong, if_included: Variant::Overwrites }
+        line "mean" => { role: Wrong, if_included: Variant::Averages }
+        line "equal" => { role: Idle, if_included: Variant::EqualSkipped }
+        line "new" => { role: Needed, if_left_out: Variant::NewIgnored }
     }
-    "count" {
-        Needed "disk" Variant::SlotForgotten;
-        Idle "zero" Variant::ZeroSkipped;
-        Needed "minus" Variant::OneMap;
-        Wrong "elsewhere" Variant::RetriesElsewhere;
-        Needed "once" Variant::RetriesCounted;
+    rule "count" {
+        line "disk" => { role: Needed, if_left_out: Variant::SlotForgotten }
+        line "zero" => { role: Idle, if_included: Variant::ZeroSkipped }
+        line "minus" => { role: Needed, if_left_out: Variant::OneMap }
+        line "elsewhere" => { role: Wrong, if_included: Variant::RetriesElsewhere }
+        line "once" => { role: Needed, if_left_out: Variant::RetriesCounted }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 13] = [
-    param!("mode", among ["state" "States" "状态", "delta" "Deltas" "增量", "op" "Operations" "操作"], "state",
-        "Replicas send", "副本发送的内容",
-        "All slots, only the changed slots, or the updates themselves.",
-        "全部槽位、有变化的槽位，或更新操作本身。"),
-    param!("nodes", 2..=8, 4, "Replicas", "副本数",
-        "Each replica keeps a copy of the counter.", "每个副本各保存一份计数器。"),
-    param!("clients", 1..=8, 2, "Clients", "客户端数",
-        "C1 uses R1, C2 uses R2, and so on.", "C1 使用 R1，C2 使用 R2，依此类推。"),
+    param!("mode",
+        among ["state" => ("States", "状态"), "delta" => ("Deltas", "增量"), "op" => ("Operations", "操作")],
+        default: "state",
+        label: ("Replicas send", "副本发送的内容"),
+        help: (
+            "All slots, only the changed slots, or the updates themselves.",
+            "全部槽位、有变化的槽位，或更新操作本身。",
+        )),
+    param!("nodes", 2..=8, default: 4,
+        label: ("Replicas", "副本数"),
+        help: ("Each replica keeps a copy of the counter.", "每个副本各保存一份计数器。")),
+    param!("clients", 1..=8, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("C1 uses R1, C2 uses R2, and so on.", "C1 使用 R1，C2 使用 R2，依此类推。")),
     param!("variant", variants VARIANTS,
-        "Breaks one rule to show its purpose.", "破坏一条规则，看看它的作用。"),
-    param!("gossip", among ["push" "Push" "推", "pull" "Pull" "拉", "both" "Push and pull" "推拉结合"], "push",
-        "Gossip direction", "Gossip 方向",
-        "A replica sends its state, asks for a peer's state, or does both.",
-        "副本发送自己的状态、索取对方的状态，或两者都做。"),
-    param!("fan", among ["one" "One at random" "随机一个", "all" "All" "全部"], "one",
-        "Peers per round", "每轮联系的副本",
-        "Contacting all peers is faster, but takes more messages.", "联系全部副本传播更快，但消息更多。"),
-    param!("gossip_ms", 50..=10_000 "ms", 500, "Time between rounds", "每轮的间隔",
-        "Replicas gossip, or resend operations, at this interval.", "副本按此间隔进行 Gossip 或重发操作。"),
-    param!("kind", among ["g" "G-counter" "G-Counter", "pn" "PN-counter" "PN-Counter"], "pn", "Counter type", "计数器类型",
-        "A G-counter only grows. A PN-counter can also subtract.", "G-Counter 只增不减，PN-Counter 可增可减。"),
-    param!("lies", among ["none" "None" "无", "flips" "Flipped bits" "比特翻转", "all" "Flipped bits and invented counts" "比特翻转与捏造计数"], "none",
-        "False messages", "错误消息",
-        "Adds these faults to each replica's menu and to the search. The algorithm assumes that they never happen.",
-        "把这些故障加入副本的菜单和自动搜索。算法假定它们不会发生。"),
-    param!("checksum", flag, 0, "Checksums", "校验和",
-        "A replica discards any state or delta with a wrong checksum.", "副本丢弃校验和不符的状态或增量。"),
-    param!(latency 1..=1_000, 40),
-    param!("write_every_ms", 0..=10_000 "ms", 0, "Clients add 1 every", "自动加 1 的间隔",
-        "Zero turns automatic additions off.", "0 表示不自动累加。"),
+        help: ("Breaks one rule to show its purpose.", "破坏一条规则，看看它的作用。")),
+    param!("gossip",
+        among ["push" => ("Push", "推"), "pull" => ("Pull", "拉"), "both" => ("Push and pull", "推拉结合")],
+        default: "push",
+        label: ("Gossip direction", "Gossip 方向"),
+        help: (
+            "A replica sends its state, asks for a peer's state, or does both.",
+            "副本发送自己的状态、索取对方的状态，或两者都做。",
+        )),
+    param!("fan", among ["one" => ("One at random", "随机一个"), "all" => ("All", "全部")], default: "one",
+        label: ("Peers per round", "每轮联系的副本"),
+        help: ("Contacting all peers is faster, but takes more messages.", "联系全部副本传播更快，但消息更多。")),
+    param!("gossip_ms", 50..=10_000 "ms", default: 500,
+        label: ("Time between rounds", "每轮的间隔"),
+        help: ("Replicas gossip, or resend operations, at this interval.", "副本按此间隔进行 Gossip 或重发操作。")),
+    param!("kind", among ["g" => ("G-counter", "G-Counter"), "pn" => ("PN-counter", "PN-Counter")], default: "pn",
+        label: ("Counter type", "计数器类型"),
+        help: ("A G-counter only grows. A PN-counter can also subtract.", "G-Counter 只增不减，PN-Counter 可增可减。")),
+    param!("lies",
+        among [
+            "none" => ("None", "无"),
+            "flips" => ("Flipped bits", "比特翻转"),
+            "all" => ("Flipped bits and invented counts", "比特翻转与捏造计数"),
+        ],
+        default: "none",
+        label: ("False messages", "错误消息"),
+        help: (
+            "Adds these faults to each replica's menu and to the search. The algorithm assumes that they never happen.",
+            "把这些故障加入副本的菜单和自动搜索。算法假定它们不会发生。",
+        )),
+    param!("checksum", flag, default: 0,
+        label: ("Checksums", "校验和"),
+        help: ("A replica discards any state or delta with a wrong checksum.", "副本丢弃校验和不符的状态或增量。")),
+    param!(latency 1..=1_000, default: 40),
+    param!("write_every_ms", 0..=10_000 "ms", default: 0,
+        label: ("Clients add 1 every", "自动加 1 的间隔"),
+        help: ("Zero turns automatic additions off.", "0 表示不自动累加。")),
     param!("rule", built of RULES),
 ];
 
@@ -116,7 +175,7 @@ impl Lesson for This {
             lies: chosen.count("lies"),
             retry_after: round_trip_max(params) + Micros::from_ms(300),
             write_every: chosen.ms("write_every_ms"),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
 

@@ -9,11 +9,11 @@ use super::{CountersLesson, experiments, outlook, tasks};
 use crate::protocol::Request::{Add, Read, Sub};
 use crate::protocol::{Count, Counters, Message, Note, Reply, Request};
 use engine::i18n::{Lang, Text, say, text};
-use engine::sim::{Input, MessageFault, NodeFault, NodeId};
+use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
-use kit::{answers, ask, each_asks, inputs, question, sent};
+use kit::{Question, answers, ask, each_asks, inputs, sent};
 
 type Script = kit::session::story::Script<Counters>;
 type Card = kit::session::story::Card<Counters>;
@@ -82,12 +82,12 @@ fn informs(message: &Message) -> bool {
 
 /// A fact of every replica.
 fn all(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().replica_ids().collect(), fact))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().replica_ids().collect(), fact))
 }
 
 /// A fact of every replica but R1.
 fn others(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().peers(R1).collect(), fact))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().peers(R1).collect(), fact))
 }
 
 /// A fact of the replica that has counted an update.
@@ -117,11 +117,36 @@ fn highest_value(world: &World, lang: Lang) -> String {
 /// States and deltas share their questions, because they merge alike.
 fn gossip_questions(_: &Params) -> Vec<Prediction<Counters>> {
     vec![
-        question("cut-off", adds_while_split, yes_or_no, |_, records| answers(records).next().map(|_| 0), 10, 1),
-        question("after-merge", reunites, merge_options, merge_outcome, 30, 3),
-        question("lost-gossip", |world, records| drops(world, records) && !agree(world), yes_or_no, completes, 10, 1),
-        question("down", crashes_with_news, yes_or_no, completes, 10, 1),
-        question("lie", stops_lying, yes_or_no, |world, _| (!is_poisoned(world)).then_some(0), 10, 1),
+        Question::<Counters>::new("cut-off")
+            .asked_when(adds_while_split)
+            .options(yes_or_no)
+            .answer(|_, records| answers(records).next().map(|_| 0))
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Counters>::new("after-merge")
+            .asked_when(reunites)
+            .options(merge_options)
+            .answer(merge_outcome)
+            .within(Micros::from_s(30))
+            .otherwise(3),
+        Question::<Counters>::new("lost-gossip")
+            .asked_when(|world, records| drops(world, records) && !agree(world))
+            .options(yes_or_no)
+            .answer(completes)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Counters>::new("down")
+            .asked_when(crashes_with_news)
+            .options(yes_or_no)
+            .answer(completes)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Counters>::new("lie")
+            .asked_when(stops_lying)
+            .options(yes_or_no)
+            .answer(|world, _| (!is_poisoned(world)).then_some(0))
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

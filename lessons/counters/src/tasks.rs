@@ -12,35 +12,35 @@ use kit::{Memory, answers, checklist, is_down, mistake, task, when_remembered};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Counters>> {
     vec![
-        task!("apart", ["mode" = "state", "variant" = "none"], |world, _| {
+        task!("apart", settings: ["mode" = "state", "variant" = "none"], |world, _| {
             milestone totals(world).any(|count| count.value() != total(world, R1).value())
                 => ("two replicas hold different values", "两个副本的值不同");
             reads_differ(world) => ("their clients have both read those values", "它们的客户端都读到了各自的值");
         }),
-        task!("away", ["mode" = "state", "variant" = "none", "fan" = "all"], |world, _, it: Progress| {
+        task!("away", settings: ["mode" = "state", "variant" = "none", "fan" = "all"], |world, _, it: Progress| {
             milestone it.hider(world).is_some()
                 => ("a replica is down with an addition that no other has", "有副本宕机，它的一次累加别的副本都没有");
             milestone it.hider(world).is_some_and(|id| !is_down(world, id)) => ("it restarts with its disk", "它带着磁盘重启");
             it.has_hidden_spread(world) => ("the addition reaches every replica", "这次累加传到所有副本");
         }),
-        task!("below-zero", ["mode" = "state", "variant" = "none", "fan" = "all", "kind" = "pn"], |world, _, it: Progress| {
+        task!("below-zero", settings: ["mode" = "state", "variant" = "none", "fan" = "all", "kind" = "pn"], |world, _, it: Progress| {
             milestone it.checked_sales >= 2
                 => ("two subtractions each follow a read that showed enough stock", "两次减法之前，客户端都读到了足够的库存");
             it.is_oversold(world) => ("such subtractions take a replica below zero", "这样的减法使某个副本的值小于零");
         }),
-        task!("poison", ["mode" = "state", "variant" = "none", "fan" = "all", "lies" = "all", "checksum" = "on"], |world, _, it: Progress| {
+        task!("poison", settings: ["mode" = "state", "variant" = "none", "fan" = "all", "lies" = "all", "checksum" = "on"], |world, _, it: Progress| {
             is_honest(world) => ("no replica lies now", "现在没有副本说谎");
             milestone totals(world).any(|count| it.is_false(count)) => ("a replica has merged a false count", "有副本合并了错误的计数");
             it.is_false(total(world, R1)) && agree(world) => ("all replicas hold the same false value", "所有副本持有同一个错误的值");
         }),
-        task!("lww", ["mode" = "state", "variant" = "plain-lww"], breaks "no-lost-add"),
-        task!("double", ["mode" = "state", "variant" = "merge-adds"], breaks "never-over"),
-        task!("minus", ["mode" = "state", "variant" = "one-map", "kind" = "pn"], breaks "no-lost-add"),
-        task!("twice", ["mode" = "state", "variant" = "retries-elsewhere"], breaks "never-over"),
-        task!("forget", ["mode" = "state", "variant" = "slot-forgotten"], breaks "no-lost-add"),
-        task!("repeat", ["mode" = "op", "variant" = "ops-undeduped"], breaks "never-over"),
-        task!("build-merge", ["rule" = "merge", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
-        task!("build-count", ["rule" = "count", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
+        task!("lww", settings: ["mode" = "state", "variant" = "plain-lww"], breaks "no-lost-add"),
+        task!("double", settings: ["mode" = "state", "variant" = "merge-adds"], breaks "never-over"),
+        task!("minus", settings: ["mode" = "state", "variant" = "one-map", "kind" = "pn"], breaks "no-lost-add"),
+        task!("twice", settings: ["mode" = "state", "variant" = "retries-elsewhere"], breaks "never-over"),
+        task!("forget", settings: ["mode" = "state", "variant" = "slot-forgotten"], breaks "no-lost-add"),
+        task!("repeat", settings: ["mode" = "op", "variant" = "ops-undeduped"], breaks "never-over"),
+        task!("build-merge", settings: ["rule" = "merge", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
+        task!("build-count", settings: ["rule" = "count", "mode" = "state", "variant" = "none", "nodes" = 2], agree_again()),
     ]
 }
 
@@ -54,15 +54,15 @@ fn agree_again() -> impl Monitor<Counters> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Counters>> {
     vec![
-        mistake!("merge-is-sum", "double", ["variant" = "merge-adds"], breaks "never-over"),
-        mistake!("lower-the-slot", "variant.one-map", ["variant" = "one-map", "nodes" = 2], breaks "no-lost-add"),
-        mistake!("eventual-loses", "lossy", ["fan" = "all"], when_remembered(seven_despite_losses)),
-        mistake!("fresh-reads", "apart", [], |world, _| reads_differ(world) && is_split(world)),
-        mistake!("guards-stock", "below-zero", ["fan" = "all"], when_remembered(oversold_apart)),
-        mistake!("retry-anywhere", "twice", ["variant" = "retries-elsewhere"], breaks "never-over"),
-        mistake!("sum-of-copies", "seven", ["fan" = "all"], |world, _| is_seven(world)),
-        mistake!("largest-wins", "seven", ["nodes" = 2], |world, _| is_seven(world)),
-        mistake!("needs-locks", "alone", [], |world, step| answers(step).next().is_some() && is_first_alone(world)),
+        mistake!("merge-is-sum", script: "double", settings: ["variant" = "merge-adds"], breaks "never-over"),
+        mistake!("lower-the-slot", script: "variant.one-map", settings: ["variant" = "one-map", "nodes" = 2], breaks "no-lost-add"),
+        mistake!("eventual-loses", script: "lossy", settings: ["fan" = "all"], when_remembered(seven_despite_losses)),
+        mistake!("fresh-reads", script: "apart", settings: [], |world, _| reads_differ(world) && is_split(world)),
+        mistake!("guards-stock", script: "below-zero", settings: ["fan" = "all"], when_remembered(oversold_apart)),
+        mistake!("retry-anywhere", script: "twice", settings: ["variant" = "retries-elsewhere"], breaks "never-over"),
+        mistake!("sum-of-copies", script: "seven", settings: ["fan" = "all"], |world, _| is_seven(world)),
+        mistake!("largest-wins", script: "seven", settings: ["nodes" = 2], |world, _| is_seven(world)),
+        mistake!("needs-locks", script: "alone", settings: [], |world, step| answers(step).next().is_some() && is_first_alone(world)),
     ]
 }
 

@@ -13,7 +13,7 @@ use engine::sim::{InFlight, NodeId};
 use kit::register::request_rows;
 use kit::scene::{Cell, Column, Glance, NodeKind, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, NodeView, Params, Picture, ViewRow, Wording};
-use kit::{badged, blank, joined, key_of, row, row_if};
+use kit::{badged, blank, disk_row, joined, key_of, row, row_if};
 use litemap::LiteMap;
 
 /// The largest number of former slots that a replica shows.
@@ -103,8 +103,8 @@ impl Picture for CountersLesson {
             name: say!(lang, "All disks merged", "合并所有磁盘"),
             role: String::new(),
             rows: vec![
-                row(lang.pick("value", "值"), surviving(world).value().to_string(), true),
-                row(lang.pick("contributions", "各副本的贡献"), slots(&merged(world)), true),
+                disk_row(lang.pick("value", "值"), surviving(world).value().to_string()),
+                disk_row(lang.pick("contributions", "各副本的贡献"), slots(&merged(world))),
             ],
         };
         Backdrop { views: vec![view], ..Backdrop::default() }
@@ -184,15 +184,15 @@ fn replica_rows(world: &World, id: NodeId, disk: &Disk, lang: Lang) -> Vec<ViewR
     let numbers =
         |map: &LiteMap<Identity, u64>| joined(map.iter().map(|(of, last)| format!("{} #{last}", name(of.node))), ", ");
     let mut rows = vec![
-        row(lang.pick("value", "值"), counters.total(disk).value().to_string(), true),
+        disk_row(lang.pick("value", "值"), counters.total(disk).value().to_string()),
         match counters.mode {
-            Mode::Op => row(lang.pick("last operations", "最近的操作"), numbers(&disk.applied), true),
+            Mode::Op => disk_row(lang.pick("last operations", "最近的操作"), numbers(&disk.applied)),
             _ if counters.is_lww() => {
-                row(lang.pick("timestamp", "时间戳"), format!("{} ms", disk.stamp.0 / 1_000), true)
+                disk_row(lang.pick("timestamp", "时间戳"), format!("{} ms", disk.stamp.0 / 1_000))
             }
-            _ => row(lang.pick("slots (P−N)", "槽位（P−N）"), slots(&disk.counter), true),
+            _ => disk_row(lang.pick("slots (P−N)", "槽位（P−N）"), slots(&disk.counter)),
         },
-        row(lang.pick("last requests", "最近的请求"), numbers(&disk.sessions), true),
+        disk_row(lang.pick("last requests", "最近的请求"), numbers(&disk.sessions)),
     ];
     if counters.mode != Mode::State {
         let peers = joined(unacked(world, id).map(name), ", ");

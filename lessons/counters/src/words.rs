@@ -120,27 +120,69 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let state = |counter| say!(lang, "state ({})", "状态（{}）", slots(counter));
     let delta = |counter| say!(lang, "delta ({})", "增量（{}）", slots(counter));
     kit::messages! { wanted, match message {
-        Ask(it, request) => Client Asks "Q" "serve" {CountersLesson::request(request, lang)},
-            ("request #{}: {}", "请求 #{}：{}", it.sequence, CountersLesson::request(request, lang));
-        Answer(it, reply) => Client Answers "A" "on_message"
-            {if let Reply::Value(value) = reply { say!(lang, "value {value}", "值为 {value}") } else { say!(lang, "done", "完成") }},
-            ("answer #{}: {}", "答复 #{}：{}", it.sequence, CountersLesson::reply(reply, lang));
-        State(it) => Data Asks "G" "merge" ("gossip", "Gossip") + {counts(&it.counter, lang)}, {state(&it.counter)};
-        Delta(interval, it) if interval.since.is_none() => Data Asks "G" "merge"
-            ("whole state", "完整状态") + {counts(&it.counter, lang)}, {state(&it.counter)};
-        Delta(_, it) if it.counter.slots().is_empty() => Periodic Asks "D" "merge" ("empty delta", "空增量"), {delta(&it.counter)};
-        Delta(_, it) => Data Asks "D" "merge" ("delta", "增量") + {counts(&it.counter, lang)}, {delta(&it.counter)};
-        Pull => Periodic Asks "L" "send_state" ("your state?", "索取状态"), ("request for the state", "索取状态");
-        Latest(total, (at, writer)) => Data Asks "G" "receive" ("gossip", "Gossip") + {(short(total.value()), tint(NodeId(*writer)))},
-            ("value {}, written at {} ms", "值 {}，写于 {} ms", total.value(), at / 1_000);
-        DeltaAck(..) => Data Acks "K" "on_delta_ack" ("acknowledged", "确认"), ("acknowledgement", "确认");
-        Op(first, amounts) => Data Asks "O" "on_operations" {match amounts[..] {
-            [amount] => say!(lang, "operation {}", "操作 {}", signed(amount)),
-            _ => say!(lang, "{} operations from", "{} 个操作，始于", amounts.len()),
-        }} + {numbered(first)},
-            ("operations from #{}: {}", "从 #{} 起的操作：{}", first.sequence, joined(amounts.iter().copied().map(signed), ", "));
-        OpAck(last) => Data Acks "K" "on_operation_ack" ("acknowledged", "确认") + {numbered(last)},
-            ("acknowledgement up to #{}", "确认到 #{}", last.sequence);
+        Ask(it, request) => {
+            kind: Client, exchange: Asks, letters: "Q", handler: "serve",
+            label: {CountersLesson::request(request, lang)},
+            description: ("request #{}: {}", "请求 #{}：{}", it.sequence, CountersLesson::request(request, lang)),
+        }
+        Answer(it, reply) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_message",
+            label: {if let Reply::Value(value) = reply { say!(lang, "value {value}", "值为 {value}") } else { say!(lang, "done", "完成") }},
+            description: ("answer #{}: {}", "答复 #{}：{}", it.sequence, CountersLesson::reply(reply, lang)),
+        }
+        State(it) => {
+            kind: Data, exchange: Asks, letters: "G", handler: "merge",
+            label: ("gossip", "Gossip"), badge: counts(&it.counter, lang),
+            description: {state(&it.counter)},
+        }
+        Delta(interval, it) if interval.since.is_none() => {
+            kind: Data, exchange: Asks, letters: "G", handler: "merge",
+            label: ("whole state", "完整状态"), badge: counts(&it.counter, lang),
+            description: {state(&it.counter)},
+        }
+        Delta(_, it) if it.counter.slots().is_empty() => {
+            kind: Periodic, exchange: Asks, letters: "D", handler: "merge",
+            label: ("empty delta", "空增量"),
+            description: {delta(&it.counter)},
+        }
+        Delta(_, it) => {
+            kind: Data, exchange: Asks, letters: "D", handler: "merge",
+            label: ("delta", "增量"), badge: counts(&it.counter, lang),
+            description: {delta(&it.counter)},
+        }
+        Pull => {
+            kind: Periodic, exchange: Asks, letters: "L", handler: "send_state",
+            label: ("your state?", "索取状态"),
+            description: ("request for the state", "索取状态"),
+        }
+        Latest(total, (at, writer)) => {
+            kind: Data, exchange: Asks, letters: "G", handler: "receive",
+            label: ("gossip", "Gossip"), badge: (short(total.value()), tint(NodeId(*writer))),
+            description: ("value {}, written at {} ms", "值 {}，写于 {} ms", total.value(), at / 1_000),
+        }
+        DeltaAck(..) => {
+            kind: Data, exchange: Acks, letters: "K", handler: "on_delta_ack",
+            label: ("acknowledged", "确认"),
+            description: ("acknowledgement", "确认"),
+        }
+        Op(first, amounts) => {
+            kind: Data, exchange: Asks, letters: "O", handler: "on_operations",
+            label: {match amounts[..] {
+                [amount] => say!(lang, "operation {}", "操作 {}", signed(amount)),
+                _ => say!(lang, "{} operations from", "{} 个操作，始于", amounts.len()),
+            }},
+            badge: numbered(first),
+            description: (
+                "operations from #{}: {}",
+                "从 #{} 起的操作：{}",
+                first.sequence, joined(amounts.iter().copied().map(signed), ", "),
+            ),
+        }
+        OpAck(last) => {
+            kind: Data, exchange: Acks, letters: "K", handler: "on_operation_ack",
+            label: ("acknowledged", "确认"), badge: numbered(last),
+            description: ("acknowledgement up to #{}", "确认到 #{}", last.sequence),
+        }
     }}
 }
 
@@ -149,16 +191,45 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Counted(amount) => Major ("counts a client's {}", "计入客户端的 {}", signed(*amount)),
-            mark Commit, moment "counts" "计入", begins ("has counted {}", "已计入 {}", signed(*amount)) {Tint::NEUTRAL};
-        Learned(value) => Major ("hears from another replica, and now has the value {value}", "收到其他副本的消息，值现在是 {value}"),
-            mark Commit, moment "learns" "得知更新", begins ("value {}", "值为 {}", short(*value)) {Tint::cycle(value.unsigned_abs())};
-        Duplicate => Minor ("recognises a repeated update, and does not count it again", "识别出重复的更新，不再计入"), moment "duplicate" "重复";
-        Gap => Minor ("ignores an operation that comes after a missing one", "缺少更早的操作，因此忽略这个操作");
-        Corrupt => Major ("discards a message with a wrong checksum", "丢弃校验和不符的消息"), moment "bad checksum" "校验失败";
-        Retried(id) => Minor ("has no answer yet, and tries its request again at R{id}", "还没有收到答复，向 R{id} 重试请求");
-        QueueFull => Minor ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求");
-        GrowOnly => Minor ("refuses to subtract from a G-counter, which only grows", "拒绝对只增不减的 G-Counter 做减法");
+        Counted(amount) => {
+            rank: Major, text: ("counts a client's {}", "计入客户端的 {}", signed(*amount)),
+            timeline_mark: Commit,
+            history_label: ("counts", "计入"),
+            begins_state: ("has counted {}", "已计入 {}", signed(*amount)),
+            tint: Tint::NEUTRAL,
+        }
+        Learned(value) => {
+            rank: Major,
+            text: ("hears from another replica, and now has the value {value}", "收到其他副本的消息，值现在是 {value}"),
+            timeline_mark: Commit,
+            history_label: ("learns", "得知更新"),
+            begins_state: ("value {}", "值为 {}", short(*value)),
+            tint: Tint::cycle(value.unsigned_abs()),
+        }
+        Duplicate => {
+            rank: Minor,
+            text: ("recognises a repeated update, and does not count it again", "识别出重复的更新，不再计入"),
+            history_label: ("duplicate", "重复"),
+        }
+        Gap => {
+            rank: Minor,
+            text: ("ignores an operation that comes after a missing one", "缺少更早的操作，因此忽略这个操作"),
+        }
+        Corrupt => {
+            rank: Major, text: ("discards a message with a wrong checksum", "丢弃校验和不符的消息"),
+            history_label: ("bad checksum", "校验失败"),
+        }
+        Retried(id) => {
+            rank: Minor,
+            text: ("has no answer yet, and tries its request again at R{id}", "还没有收到答复，向 R{id} 重试请求"),
+        }
+        QueueFull => {
+            rank: Minor, text: ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求"),
+        }
+        GrowOnly => {
+            rank: Minor,
+            text: ("refuses to subtract from a G-counter, which only grows", "拒绝对只增不减的 G-Counter 做减法"),
+        }
     }}
 }
 

@@ -45,90 +45,152 @@ pub const FENCED: &[Setting] = given![
 ];
 
 broken! {
-    correct "Correct" "正确的算法";
-    "ignores-key" "The provider ignores the key" "支付方忽略幂等键"
-        [BOUNDED; "crowd" = "off"] breaks "once" in 100, shown [] by 1;
-    "ignores-lease" "The primary ignores its lease" "主库无视租约"
-        [FENCED;] breaks "one-primary" in 100, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::IgnoresKey => {
+        id: "ignores-key",
+        label: ("The provider ignores the key", "支付方忽略幂等键"),
+        settings: [BOUNDED; "crowd" = "off"],
+        breaks: "once",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::IgnoresLease => {
+        id: "ignores-lease",
+        label: ("The primary ignores its lease", "主库无视租约"),
+        settings: [FENCED;],
+        breaks: "one-primary",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 3] = [Variant::None, Variant::IgnoresKey, Variant::IgnoresLease];
-
 built! {
-    "fencing" {
-        Wrong "restart" Variant::LeaseAtRestart;
-        Needed "stop" Variant::IgnoresLease;
-        Idle "drop" Variant::DropsLease;
-        Needed "wait" Variant::PromotesEarly;
-        Wrong "arrival" Variant::LeaseFromArrival;
+    rule "fencing" {
+        line "restart" => { role: Wrong, if_included: Variant::LeaseAtRestart }
+        line "stop" => { role: Needed, if_left_out: Variant::IgnoresLease }
+        line "drop" => { role: Idle, if_included: Variant::DropsLease }
+        line "wait" => { role: Needed, if_left_out: Variant::PromotesEarly }
+        line "arrival" => { role: Wrong, if_included: Variant::LeaseFromArrival }
     }
 }
 
 /// The first 14 are the choices of a design, in the order of [`crate::scorecard::Choice`].
 #[rustfmt::skip]
 pub static PARAMS: [Param; 20] = [
-    param!("servers", one of [1, 2, 3, 4], 1, "Servers", "服务器",
-        "Each has four workers.",
-        "每台有四个工作线程。"),
-    param!("checks", among ["off" "off" "关", "shallow" "shallow" "浅层", "deep" "deep" "深层"], "off",
-        "Health checks", "健康检查",
-        "The balancer stops using a server that misses two probes. A deep probe also asks the database.",
-        "服务器连续两次没有回应探测，均衡器就不再用它。深层探测还会询问数据库。"),
-    param!("retries", among ["off" "off" "关", "at-once" "at once" "立即", "backoff" "backoff" "退避"], "off",
-        "Retries", "重试",
-        "A user tries up to twice more: at once, or after about 1 s and 4 s.",
-        "用户最多再试两次：立即重试，或者分别等约 1 秒和 4 秒。"),
-    param!("key", flag, 0, "Idempotency key", "幂等键",
-        "The provider recognises an order that it has charged.",
-        "支付方能认出已经扣过款的订单。"),
-    param!("payment", among ["wait" "wait" "一直等", "timeout" "timeout" "超时", "breaker" "breaker" "熔断"], "wait",
-        "Payment", "支付",
-        "A worker waits for the provider for ever, or for 0.9 s. A breaker skips the call for 2 s after three timeouts.",
-        "工作线程一直等支付方，或者最多等 0.9 秒。熔断器在连续三次超时后，2 秒内不再调用。"),
-    param!("fallback", flag, 0, "Fallback", "降级",
-        "If a payment does not come in time, the order is confirmed, and charged later.",
-        "支付没有按时完成，就先确认订单，稍后再扣款。"),
-    param!("queue", among ["endless" "endless" "无限", "bounded" "bounded" "有界"], "endless", "Queue", "队列",
-        "A bounded queue holds five requests, and refuses the rest.",
-        "有界队列只容纳五个请求，其余的直接拒绝。"),
-    param!("database", among ["small" "small" "小型", "large" "large" "大型"], "small", "Database", "数据库",
-        "A small one answers 25 queries a second, and a large one 83.",
-        "小型的每秒处理 25 次查询，大型的 83 次。"),
-    param!("caches", one of [0, 1, 2], 1, "Caches", "缓存",
-        "A cache spares the database the requests for pages.",
-        "缓存替数据库挡下页面请求。"),
-    param!("standby", among ["off" "off" "关", "async" "async" "异步", "sync" "sync" "同步", "semi" "semi" "半同步", "raft" "Raft" "Raft"], "off",
-        "Standby", "备库",
-        "The primary confirms an order at once (async), when the standby has it (sync), or after 1 s at most (semi). With Raft there are three copies, and two must have it.",
-        "主库立即确认订单（异步）、等备库收到再确认（同步），或者最多等 1 秒（半同步）。用 Raft 则有三份副本，须有两份收到。"),
-    param!("failover", flag, 0, "Failover", "故障切换",
-        "A monitor promotes the standby when the primary falls silent.",
-        "主库没有音讯时，监视器把备库提升为主库。"),
-    param!("backup", among ["off" "off" "关", "snapshots" "snapshots" "快照", "log" "log" "日志"], "off", "Backup", "备份",
-        "It saves the table every 5 s, or every order in the log.",
-        "每 5 秒保存一次整张表，或者保存日志里的每一笔订单。"),
-    param!("zones", one of [1, 2, 3], 1, "Zones", "可用区",
-        "The parts in one zone go offline together.",
-        "同一可用区里的部件会一起掉线。"),
-    param!("fencing", flag, 0, "Fencing", "隔离旧主库",
-        "The primary serves only while it has a lease from the monitor.",
-        "主库只在持有监视器发给的租约时才提供服务。"),
-    param!("crowd", flag, 1, "Users come from the start", "用户从一开始就来",
-        "They send 50 requests a second. Otherwise they wait until you open the shop.",
-        "他们每秒发出 50 个请求。否则要等你开店才来。"),
-    param!("follow", 0..=100_000, 0, "Follow request", "跟踪的请求",
-        "The messages of this request have words. Every fifth request is an order.",
-        "这个请求的消息会显示文字。每五个请求中有一个是订单。"),
-    param!("strict", flag, 0, "Claim more than the design earns", "不论设计如何都作保证",
-        "Any lost order or double charge is then a violation, which the failure search can look for.",
-        "这样，任何丢单或重复扣款都算违反，故障搜索就能去找它们。"),
+    param!("servers", one of [1, 2, 3, 4], default: 1,
+        label: ("Servers", "服务器"),
+        help: ("Each has four workers.", "每台有四个工作线程。")),
+    param!("checks",
+        among ["off" => ("off", "关"), "shallow" => ("shallow", "浅层"), "deep" => ("deep", "深层")],
+        default: "off",
+        label: ("Health checks", "健康检查"),
+        help: (
+            "The balancer stops using a server that misses two probes. A deep probe also asks the database.",
+            "服务器连续两次没有回应探测，均衡器就不再用它。深层探测还会询问数据库。",
+        )),
+    param!("retries",
+        among ["off" => ("off", "关"), "at-once" => ("at once", "立即"), "backoff" => ("backoff", "退避")],
+        default: "off",
+        label: ("Retries", "重试"),
+        help: (
+            "A user tries up to twice more: at once, or after about 1 s and 4 s.",
+            "用户最多再试两次：立即重试，或者分别等约 1 秒和 4 秒。",
+        )),
+    param!("key", flag, default: 0,
+        label: ("Idempotency key", "幂等键"),
+        help: ("The provider recognises an order that it has charged.", "支付方能认出已经扣过款的订单。")),
+    param!("payment",
+        among ["wait" => ("wait", "一直等"), "timeout" => ("timeout", "超时"), "breaker" => ("breaker", "熔断")],
+        default: "wait",
+        label: ("Payment", "支付"),
+        help: (
+            "A worker waits for the provider for ever, or for 0.9 s. A breaker skips the call for 2 s after three timeouts.",
+            "工作线程一直等支付方，或者最多等 0.9 秒。熔断器在连续三次超时后，2 秒内不再调用。",
+        )),
+    param!("fallback", flag, default: 0,
+        label: ("Fallback", "降级"),
+        help: (
+            "If a payment does not come in time, the order is confirmed, and charged later.",
+            "支付没有按时完成，就先确认订单，稍后再扣款。",
+        )),
+    param!("queue", among ["endless" => ("endless", "无限"), "bounded" => ("bounded", "有界")], default: "endless",
+        label: ("Queue", "队列"),
+        help: (
+            "A bounded queue holds five requests, and refuses the rest.",
+            "有界队列只容纳五个请求，其余的直接拒绝。",
+        )),
+    param!("database", among ["small" => ("small", "小型"), "large" => ("large", "大型")], default: "small",
+        label: ("Database", "数据库"),
+        help: (
+            "A small one answers 25 queries a second, and a large one 83.",
+            "小型的每秒处理 25 次查询，大型的 83 次。",
+        )),
+    param!("caches", one of [0, 1, 2], default: 1,
+        label: ("Caches", "缓存"),
+        help: ("A cache spares the database the requests for pages.", "缓存替数据库挡下页面请求。")),
+    param!("standby",
+        among [
+            "off" => ("off", "关"),
+            "async" => ("async", "异步"),
+            "sync" => ("sync", "同步"),
+            "semi" => ("semi", "半同步"),
+            "raft" => ("Raft", "Raft"),
+        ],
+        default: "off",
+        label: ("Standby", "备库"),
+        help: (
+            "The primary confirms an order at once (async), when the standby has it (sync), or after 1 s at most (semi). With Raft there are three copies, and two must have it.",
+            "主库立即确认订单（异步）、等备库收到再确认（同步），或者最多等 1 秒（半同步）。用 Raft 则有三份副本，须有两份收到。",
+        )),
+    param!("failover", flag, default: 0,
+        label: ("Failover", "故障切换"),
+        help: (
+            "A monitor promotes the standby when the primary falls silent.",
+            "主库没有音讯时，监视器把备库提升为主库。",
+        )),
+    param!("backup",
+        among ["off" => ("off", "关"), "snapshots" => ("snapshots", "快照"), "log" => ("log", "日志")],
+        default: "off",
+        label: ("Backup", "备份"),
+        help: (
+            "It saves the table every 5 s, or every order in the log.",
+            "每 5 秒保存一次整张表，或者保存日志里的每一笔订单。",
+        )),
+    param!("zones", one of [1, 2, 3], default: 1,
+        label: ("Zones", "可用区"),
+        help: ("The parts in one zone go offline together.", "同一可用区里的部件会一起掉线。")),
+    param!("fencing", flag, default: 0,
+        label: ("Fencing", "隔离旧主库"),
+        help: (
+            "The primary serves only while it has a lease from the monitor.",
+            "主库只在持有监视器发给的租约时才提供服务。",
+        )),
+    param!("crowd", flag, default: 1,
+        label: ("Users come from the start", "用户从一开始就来"),
+        help: (
+            "They send 50 requests a second. Otherwise they wait until you open the shop.",
+            "他们每秒发出 50 个请求。否则要等你开店才来。",
+        )),
+    param!("follow", 0..=100_000, default: 0,
+        label: ("Follow request", "跟踪的请求"),
+        help: (
+            "The messages of this request have words. Every fifth request is an order.",
+            "这个请求的消息会显示文字。每五个请求中有一个是订单。",
+        )),
+    param!("strict", flag, default: 0,
+        label: ("Claim more than the design earns", "不论设计如何都作保证"),
+        help: (
+            "Any lost order or double charge is then a violation, which the failure search can look for.",
+            "这样，任何丢单或重复扣款都算违反，故障搜索就能去找它们。",
+        )),
     param!("variant", variants VARIANTS,
-        "Leaves out a rule that the design relies on.",
-        "去掉设计所依赖的一条规则。"),
+        help: ("Leaves out a rule that the design relies on.", "去掉设计所依赖的一条规则。")),
     param!("rule", built of RULES),
-    param!(edition "In edition 1, the backup can miss orders after a failover, and a standby can take a restore.",
-        "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。"),
+    param!(edition,
+        help: (
+            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore.",
+            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。",
+        )),
 ];
 
 /// A choice whose need is not met has no effect.
@@ -175,7 +237,7 @@ impl Lesson for This {
             design: design(params),
             is_open: params.is_on(&PARAMS, "crowd"),
             followed: params.number(&PARAMS, "follow") as u32,
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
             is_first_edition: params.is_first_edition(&PARAMS),
         }
     }

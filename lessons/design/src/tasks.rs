@@ -18,26 +18,26 @@ const OWN_RUN: &[Setting] = given!["crowd" = "on", "follow" = 0, "strict" = "off
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Shop>> {
     vec![
-        task!("level-1", [], level::<1>()),
-        task!("level-2", [], level::<2>()),
-        task!("level-3", [], level::<3>()),
-        task!("level-4", [], level::<4>()),
-        task!("level-5", [], level::<5>()),
-        task!("level-6", [], level::<6>()),
-        task!("level-7", [], level::<7>()),
-        task!("level-8", [], level::<8>()),
-        task!("charged-twice", [BOUNDED; "crowd" = "off", "variant" = "ignores-key"], breaks "once"),
-        task!("one-crash", [WINNING, OWN_RUN;], |world, _, it: Acts| {
+        task!("level-1", settings: [], level::<1>()),
+        task!("level-2", settings: [], level::<2>()),
+        task!("level-3", settings: [], level::<3>()),
+        task!("level-4", settings: [], level::<4>()),
+        task!("level-5", settings: [], level::<5>()),
+        task!("level-6", settings: [], level::<6>()),
+        task!("level-7", settings: [], level::<7>()),
+        task!("level-8", settings: [], level::<8>()),
+        task!("charged-twice", settings: [BOUNDED; "crowd" = "off", "variant" = "ignores-key"], breaks "once"),
+        task!("one-crash", settings: [WINNING, OWN_RUN;], |world, _, it: Acts| {
             is_one_inside_down(world) => ("one node behind the balancer is down", "均衡器后面有一个节点宕机");
-            it.faults == 1, lost it.faults > 1 => ("the run has exactly one fault", "这次运行恰好有一个故障");
+            it.faults == 1, impossible_if it.faults > 1 => ("the run has exactly one fault", "这次运行恰好有一个故障");
             books::serves_nobody(world) => ("the last 64 requests all failed", "最近 64 个请求全部失败");
         }),
-        task!("lose-order", [WINNING, OWN_RUN;], |world, step| {
+        task!("lose-order", settings: [WINNING, OWN_RUN;], |world, step| {
             never deletes(step) || world.last_data_loss().is_some()
                 => ("nothing was deleted, and no disk lost data", "没有删除订单，也没有磁盘丢失数据");
             loses_order(world, step) => ("the primary lacks a confirmed order", "主库缺少一笔已确认的订单");
         }),
-        task!("build-fencing", [FENCED; "rule" = "fencing", "variant" = "none"], |_, step| {
+        task!("build-fencing", settings: [FENCED; "rule" = "fencing", "variant" = "none"], |_, step| {
             confirms(step).is_some() => ("an order is confirmed", "有订单得到确认");
         }),
     ]
@@ -46,9 +46,9 @@ pub fn tasks() -> Vec<Task<Shop>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Shop>> {
     vec![
-        mistake!("spare-server", "spare-server", ["servers" = 3], |world, _| books::served_percent(world).is_some_and(|it| it < 80)),
-        mistake!("retries-help", "storm", [RETRYING;], |world, _| is_storm(world)),
-        mistake!("standby-keeps", "standby-keeps", [BOUNDED; "standby" = "async", "failover" = "on"], LostOrder::default()),
+        mistake!("spare-server", script: "spare-server", settings: ["servers" = 3], |world, _| books::served_percent(world).is_some_and(|it| it < 80)),
+        mistake!("retries-help", script: "storm", settings: [RETRYING;], |world, _| is_storm(world)),
+        mistake!("standby-keeps", script: "standby-keeps", settings: [BOUNDED; "standby" = "async", "failover" = "on"], LostOrder::default()),
     ]
 }
 
@@ -70,7 +70,7 @@ impl Memory<Shop> for Acts {
 /// which bounds that work.
 fn level<const NUMBER: u8>() -> impl Monitor<Shop> {
     checklist!(|_, step, it: Acts| {
-        it.submissions == 1 && wins(step, NUMBER), lost it.submissions > 0
+        it.submissions == 1 && wins(step, NUMBER), impossible_if it.submissions > 0
             => ("the first design that is handed in wins the level", "提交的第一个设计通过本关");
     })
 }

@@ -36,43 +36,139 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     use raft::Message::{AppendEntries, PreVote, PreVoteReply, RequestVote, RequestVoteReply};
     kit::messages! { wanted, match message {
-        Ask(call, _) if call.attempt > 1 => Client Asks "R" "on_message" ("try {}:", "第 {} 次：", call.attempt) + {chip(call)};
-        Ask(call, _) if is_order(call.request) => Client Asks "O" "on_message" ("order", "订单") + {chip(call)};
-        Ask(call, _) => Client Asks "V" "on_message" ("request", "请求") + {chip(call)};
-        Answer(call, false) => Client Answers "no" "on_message" ("failed", "失败") + {chip(call)};
-        Answer(call, true) if is_order(call.request) => Client Answers "A" "on_message" ("confirmed", "已确认") + {chip(call)};
-        Answer(call, true) => Client Answers "A" "on_message" ("page for", "页面") + {chip(call)};
-        Probe => Periodic Asks "P" "on_message" ("probe", "探测");
-        Healthy => Periodic Answers "H" "on_message" ("healthy", "健康");
-        Get(call, _) => Data Asks "G" "on_message" ("look up", "查缓存") + {chip(call)};
-        Got(call, true) => Data Answers "Y" "on_message" ("hit", "命中") + {chip(call)};
-        Got(call, false) => Data Answers "M" "on_message" ("miss", "未命中") + {chip(call)};
-        Put(page) => Data Asks "W" "on_message" ("keep page {page}", "存入页面 {page}");
-        Query(call) if is_order(call.request) => Data Asks "Q" "on_message" ("store", "保存") + {chip(call)};
-        Query(call) => Data Asks "Q" "on_message" ("read", "读取") + {chip(call)};
-        Queried(call, true) => Data Answers "D" "on_message" ("done", "完成") + {chip(call)};
-        Queried(call, false) => Data Answers "no" "on_message" ("not primary", "不是主库") + {chip(call)};
-        Charge(call) => Vote Asks "C" "on_message" ("charge", "扣款") + {chip(call)};
-        Charged(call) => Vote Answers "$" "on_message" ("charged", "已扣款") + {chip(call)};
-        Declined(call) => Vote Answers "no" "on_message" ("declined", "卡被拒") + {chip(call)};
-        Ship(from, entries) => Data Asks "S" "on_message" ("log", "日志"),
-            ("the log from {from} to {}", "日志，从 {from} 到 {}", *from as usize + entries.len());
-        Holds(length) => Data Acks "ok" "on_message" ("holds {length}", "已有 {length} 条");
-        Beat(_) => Periodic Asks "B" "on_message" ("heartbeat", "心跳");
-        Lease(_) => Periodic Answers "L" "on_message" ("lease", "租约");
-        Promoted => Control Asks "N" "on_message" ("new primary", "新主库");
-        Raft(PreVote(_)) => Vote Asks "PV" "on_message" ("would you vote?", "会投我吗？");
-        Raft(PreVoteReply(reply)) if reply.vote_granted => Vote Answers "VR" "on_message" ("would vote", "会投");
-        Raft(RequestVote(ask)) => Vote Asks "RV" "on_message" ("vote? term {}", "任期 {} 请投票", ask.term);
-        Raft(RequestVoteReply(reply)) if reply.vote_granted => Vote Answers "VR" "on_message" ("my vote", "投你一票");
-        Raft(PreVoteReply(_) | RequestVoteReply(_)) => Vote Answers "no" "on_message" ("no vote", "不投");
-        Raft(AppendEntries(append)) if append.entries.is_empty() => Periodic Asks "B" "on_message" ("heartbeat", "心跳");
-        Raft(AppendEntries(append)) => Data Asks "AE" "on_message" ("entries: {}", "{} 个条目", append.entries.len());
-        Raft(_) => Data Acks "AR" "on_message" ("reply", "答复");
-        Leads(term) => Periodic Asks "T" "on_message" ("I lead term {term}", "我领导任期 {term}");
-        Fetch(_) => Periodic Asks "F" "on_message" ("what is new?", "有什么新的？");
-        Copy(_, orders) => Periodic Answers "K" "on_message" ("orders: {}", "{} 笔订单", orders.count());
-        Restore(orders) => Control Asks "X" "on_message" ("restore {}", "恢复 {} 笔", orders.count());
+        Ask(call, _) if call.attempt > 1 => {
+            kind: Client, exchange: Asks, letters: "R", handler: "on_message",
+            label: ("try {}:", "第 {} 次：", call.attempt), badge: chip(call),
+        }
+        Ask(call, _) if is_order(call.request) => {
+            kind: Client, exchange: Asks, letters: "O", handler: "on_message",
+            label: ("order", "订单"), badge: chip(call),
+        }
+        Ask(call, _) => {
+            kind: Client, exchange: Asks, letters: "V", handler: "on_message",
+            label: ("request", "请求"), badge: chip(call),
+        }
+        Answer(call, false) => {
+            kind: Client, exchange: Answers, letters: "no", handler: "on_message",
+            label: ("failed", "失败"), badge: chip(call),
+        }
+        Answer(call, true) if is_order(call.request) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_message",
+            label: ("confirmed", "已确认"), badge: chip(call),
+        }
+        Answer(call, true) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_message",
+            label: ("page for", "页面"), badge: chip(call),
+        }
+        Probe => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_message", label: ("probe", "探测") }
+        Healthy => {
+            kind: Periodic, exchange: Answers, letters: "H", handler: "on_message",
+            label: ("healthy", "健康"),
+        }
+        Get(call, _) => {
+            kind: Data, exchange: Asks, letters: "G", handler: "on_message",
+            label: ("look up", "查缓存"), badge: chip(call),
+        }
+        Got(call, true) => {
+            kind: Data, exchange: Answers, letters: "Y", handler: "on_message",
+            label: ("hit", "命中"), badge: chip(call),
+        }
+        Got(call, false) => {
+            kind: Data, exchange: Answers, letters: "M", handler: "on_message",
+            label: ("miss", "未命中"), badge: chip(call),
+        }
+        Put(page) => {
+            kind: Data, exchange: Asks, letters: "W", handler: "on_message",
+            label: ("keep page {page}", "存入页面 {page}"),
+        }
+        Query(call) if is_order(call.request) => {
+            kind: Data, exchange: Asks, letters: "Q", handler: "on_message",
+            label: ("store", "保存"), badge: chip(call),
+        }
+        Query(call) => {
+            kind: Data, exchange: Asks, letters: "Q", handler: "on_message",
+            label: ("read", "读取"), badge: chip(call),
+        }
+        Queried(call, true) => {
+            kind: Data, exchange: Answers, letters: "D", handler: "on_message",
+            label: ("done", "完成"), badge: chip(call),
+        }
+        Queried(call, false) => {
+            kind: Data, exchange: Answers, letters: "no", handler: "on_message",
+            label: ("not primary", "不是主库"), badge: chip(call),
+        }
+        Charge(call) => {
+            kind: Vote, exchange: Asks, letters: "C", handler: "on_message",
+            label: ("charge", "扣款"), badge: chip(call),
+        }
+        Charged(call) => {
+            kind: Vote, exchange: Answers, letters: "$", handler: "on_message",
+            label: ("charged", "已扣款"), badge: chip(call),
+        }
+        Declined(call) => {
+            kind: Vote, exchange: Answers, letters: "no", handler: "on_message",
+            label: ("declined", "卡被拒"), badge: chip(call),
+        }
+        Ship(from, entries) => {
+            kind: Data, exchange: Asks, letters: "S", handler: "on_message",
+            label: ("log", "日志"),
+            description: ("the log from {from} to {}", "日志，从 {from} 到 {}", *from as usize + entries.len()),
+        }
+        Holds(length) => {
+            kind: Data, exchange: Acks, letters: "ok", handler: "on_message",
+            label: ("holds {length}", "已有 {length} 条"),
+        }
+        Beat(_) => { kind: Periodic, exchange: Asks, letters: "B", handler: "on_message", label: ("heartbeat", "心跳") }
+        Lease(_) => { kind: Periodic, exchange: Answers, letters: "L", handler: "on_message", label: ("lease", "租约") }
+        Promoted => {
+            kind: Control, exchange: Asks, letters: "N", handler: "on_message",
+            label: ("new primary", "新主库"),
+        }
+        Raft(PreVote(_)) => {
+            kind: Vote, exchange: Asks, letters: "PV", handler: "on_message",
+            label: ("would you vote?", "会投我吗？"),
+        }
+        Raft(PreVoteReply(reply)) if reply.vote_granted => {
+            kind: Vote, exchange: Answers, letters: "VR", handler: "on_message",
+            label: ("would vote", "会投"),
+        }
+        Raft(RequestVote(ask)) => {
+            kind: Vote, exchange: Asks, letters: "RV", handler: "on_message",
+            label: ("vote? term {}", "任期 {} 请投票", ask.term),
+        }
+        Raft(RequestVoteReply(reply)) if reply.vote_granted => {
+            kind: Vote, exchange: Answers, letters: "VR", handler: "on_message",
+            label: ("my vote", "投你一票"),
+        }
+        Raft(PreVoteReply(_) | RequestVoteReply(_)) => {
+            kind: Vote, exchange: Answers, letters: "no", handler: "on_message",
+            label: ("no vote", "不投"),
+        }
+        Raft(AppendEntries(append)) if append.entries.is_empty() => {
+            kind: Periodic, exchange: Asks, letters: "B", handler: "on_message",
+            label: ("heartbeat", "心跳"),
+        }
+        Raft(AppendEntries(append)) => {
+            kind: Data, exchange: Asks, letters: "AE", handler: "on_message",
+            label: ("entries: {}", "{} 个条目", append.entries.len()),
+        }
+        Raft(_) => { kind: Data, exchange: Acks, letters: "AR", handler: "on_message", label: ("reply", "答复") }
+        Leads(term) => {
+            kind: Periodic, exchange: Asks, letters: "T", handler: "on_message",
+            label: ("I lead term {term}", "我领导任期 {term}"),
+        }
+        Fetch(_) => {
+            kind: Periodic, exchange: Asks, letters: "F", handler: "on_message",
+            label: ("what is new?", "有什么新的？"),
+        }
+        Copy(_, orders) => {
+            kind: Periodic, exchange: Answers, letters: "K", handler: "on_message",
+            label: ("orders: {}", "{} 笔订单", orders.count()),
+        }
+        Restore(orders) => {
+            kind: Control, exchange: Asks, letters: "X", handler: "on_message",
+            label: ("restore {}", "恢复 {} 笔", orders.count()),
+        }
     }}
 }
 
@@ -80,34 +176,83 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
     use Note::*;
     let of = |call: &Call| request_name(call.request, lang);
     kit::notes! { world, lang, match note {
-        Ended { call, is_served: true } => Detail ("gets the answer to {}", "收到{} 的答复", of(call));
-        Ended { call, is_served: false } => Detail ("gives up on {}", "放弃{}", of(call));
-        TimedOut { call } => Detail ("has no answer to {} in time", "没有按时收到{} 的答复", of(call));
-        NoServer { call } => Detail ("has no server for {}", "没有服务器可以处理{}", of(call));
-        Removes { server } => Major ("stops using {}", "不再使用 {}", name(world.protocol(), *server)), mark Role;
-        Readmits { server } => Major ("uses {} again", "重新使用 {}", name(world.protocol(), *server)), mark Role;
-        Queues { call, .. } => Detail ("queues {}", "让{} 排队", of(call));
-        Refuses { call, .. } => Detail ("refuses {}, because its queue is full", "队列已满，拒绝{}", of(call));
-        Fails { call, wait } => Detail ("fails {} for want of {}", "处理{} 失败，原因在{}", of(call), wait_name(*wait, lang));
-        Defers { order } => Detail ("will charge order {order} later", "稍后再为订单 {order} 扣款");
-        BreakerOpens => Major ("opens its breaker", "断开熔断器"), mark Role, begins ("breaker open", "已熔断") {WARNING};
-        BreakerCloses => Major ("closes its breaker", "闭合熔断器"), mark Role, ends state;
-        Charges { order } => Detail ("charges order {order}", "为订单 {order} 扣款");
-        ChargesAgain { order } => Major ("charges order {order} again", "再次为订单 {order} 扣款"), mark Commit;
-        KnowsKey { order } => Detail ("knows the key of order {order}, and charges nothing", "认出订单 {order} 的幂等键，不再扣款");
-        Commits { order } => Detail ("commits order {order}", "提交订单 {order}");
-        GoesAlone => Major ("stops waiting for the standby", "不再等待备库"), mark Role, begins ("alone", "独自提交") {FAILED};
-        Rejoins => Major ("waits for the standby again", "重新等待备库"), mark Role, ends state;
-        Promotes => Major ("promotes the standby", "提升备库"), mark Role;
-        TakesOver => Major ("becomes the primary", "成为主库"), mark Role, begins ("primary", "主库") {WARNING};
-        Deletes { orders } => Major ("deletes all orders ({orders})", "删除全部 {orders} 笔订单"), mark Commit;
-        Restores { orders } => Major ("gets orders back from the backup ({orders})", "从备份恢复 {orders} 笔订单"), mark Commit;
-        DeclinesCard { order } => Detail ("declines the card of order {order}", "拒绝订单 {order} 的银行卡");
-        ToldOfCard { call } => Detail ("learns that the card of {} is declined", "得知{} 的银行卡被拒", of(call));
-        Stands { term } => Major ("stands for election in term {term}", "参加任期 {term} 的竞选"), mark Role;
-        Elected { term } => Major ("wins term {term}", "赢得任期 {term}"), mark Role, begins ("leader", "领导者") {WARNING};
-        Follows => Major ("becomes a follower", "成为跟随者"), mark Role, ends state;
-        Declines => Detail ("ignores a request that is meant for another part", "不受理发给其他部件的请求");
+        Ended { call, is_served: true } => { rank: Detail, text: ("gets the answer to {}", "收到{} 的答复", of(call)) }
+        Ended { call, is_served: false } => { rank: Detail, text: ("gives up on {}", "放弃{}", of(call)) }
+        TimedOut { call } => { rank: Detail, text: ("has no answer to {} in time", "没有按时收到{} 的答复", of(call)) }
+        NoServer { call } => { rank: Detail, text: ("has no server for {}", "没有服务器可以处理{}", of(call)) }
+        Removes { server } => {
+            rank: Major, text: ("stops using {}", "不再使用 {}", name(world.protocol(), *server)),
+            timeline_mark: Role,
+        }
+        Readmits { server } => {
+            rank: Major, text: ("uses {} again", "重新使用 {}", name(world.protocol(), *server)),
+            timeline_mark: Role,
+        }
+        Queues { call, .. } => { rank: Detail, text: ("queues {}", "让{} 排队", of(call)) }
+        Refuses { call, .. } => {
+            rank: Detail, text: ("refuses {}, because its queue is full", "队列已满，拒绝{}", of(call)),
+        }
+        Fails { call, wait } => {
+            rank: Detail, text: ("fails {} for want of {}", "处理{} 失败，原因在{}", of(call), wait_name(*wait, lang)),
+        }
+        Defers { order } => { rank: Detail, text: ("will charge order {order} later", "稍后再为订单 {order} 扣款") }
+        BreakerOpens => {
+            rank: Major, text: ("opens its breaker", "断开熔断器"),
+            timeline_mark: Role, begins_state: ("breaker open", "已熔断"), tint: WARNING,
+        }
+        BreakerCloses => {
+            rank: Major, text: ("closes its breaker", "闭合熔断器"),
+            timeline_mark: Role, ends_state: true,
+        }
+        Charges { order } => { rank: Detail, text: ("charges order {order}", "为订单 {order} 扣款") }
+        ChargesAgain { order } => {
+            rank: Major, text: ("charges order {order} again", "再次为订单 {order} 扣款"),
+            timeline_mark: Commit,
+        }
+        KnowsKey { order } => {
+            rank: Detail,
+            text: ("knows the key of order {order}, and charges nothing", "认出订单 {order} 的幂等键，不再扣款"),
+        }
+        Commits { order } => { rank: Detail, text: ("commits order {order}", "提交订单 {order}") }
+        GoesAlone => {
+            rank: Major, text: ("stops waiting for the standby", "不再等待备库"),
+            timeline_mark: Role, begins_state: ("alone", "独自提交"), tint: FAILED,
+        }
+        Rejoins => {
+            rank: Major, text: ("waits for the standby again", "重新等待备库"),
+            timeline_mark: Role, ends_state: true,
+        }
+        Promotes => { rank: Major, text: ("promotes the standby", "提升备库"), timeline_mark: Role }
+        TakesOver => {
+            rank: Major, text: ("becomes the primary", "成为主库"),
+            timeline_mark: Role, begins_state: ("primary", "主库"), tint: WARNING,
+        }
+        Deletes { orders } => {
+            rank: Major, text: ("deletes all orders ({orders})", "删除全部 {orders} 笔订单"),
+            timeline_mark: Commit,
+        }
+        Restores { orders } => {
+            rank: Major, text: ("gets orders back from the backup ({orders})", "从备份恢复 {orders} 笔订单"),
+            timeline_mark: Commit,
+        }
+        DeclinesCard { order } => {
+            rank: Detail, text: ("declines the card of order {order}", "拒绝订单 {order} 的银行卡"),
+        }
+        ToldOfCard { call } => {
+            rank: Detail, text: ("learns that the card of {} is declined", "得知{} 的银行卡被拒", of(call)),
+        }
+        Stands { term } => {
+            rank: Major, text: ("stands for election in term {term}", "参加任期 {term} 的竞选"),
+            timeline_mark: Role,
+        }
+        Elected { term } => {
+            rank: Major, text: ("wins term {term}", "赢得任期 {term}"),
+            timeline_mark: Role, begins_state: ("leader", "领导者"), tint: WARNING,
+        }
+        Follows => { rank: Major, text: ("becomes a follower", "成为跟随者"), timeline_mark: Role, ends_state: true }
+        Declines => {
+            rank: Detail, text: ("ignores a request that is meant for another part", "不受理发给其他部件的请求"),
+        }
     }}
 }
 

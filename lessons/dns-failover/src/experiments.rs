@@ -24,8 +24,12 @@ const NEW: Answer = Answer::fresh(Data::One(Site::B), TTL_S);
 #[rustfmt::skip]
 static FAILOVER: [Param; 5] = [
     FINE, PROBE, FAILS,
-    param!("gap_ms", 250..=5_000 "ms", 250, "Time between queries", "查询间隔", "The resolver gets a query this often.", "解析器按此间隔收到查询。"),
-    param!("long", flag, 0, "TTLs up to an hour", "TTL 最长一小时", "Adds three long TTLs.", "增加三个较长的 TTL。"),
+    param!("gap_ms", 250..=5_000 "ms", default: 250,
+        label: ("Time between queries", "查询间隔"),
+        help: ("The resolver gets a query this often.", "解析器按此间隔收到查询。")),
+    param!("long", flag, default: 0,
+        label: ("TTLs up to an hour", "TTL 最长一小时"),
+        help: ("Adds three long TTLs.", "增加三个较长的 TTL。")),
 ];
 
 fn configured(params: &Params, series: usize, ttl_s: f64) -> Dns {

@@ -6,32 +6,31 @@ use super::words::{letter, record};
 use crate::protocol::{Checker, DAY_S, Data, Dns, Job, Name, Node, Outcome, PRIMARY, Resolver, Site, Timer, User};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
-use kit::arc;
 use kit::scene::{Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::NodeFacts;
+use kit::{arc, disk_row};
 
 /// A lookup runs from the users through the resolvers to the name servers: to the right, or on a phone downwards.
 pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
-    let line = |job, wide, tall| Zone::new(Form::Line, dns.ids(job), wide, tall);
-    let across = |y, count: u16, rows| Spot::new([0.0, y, 1.0, y], if count > 2 { 116.0 } else { 170.0 }, rows);
+    let line = |job, wide, tall| Zone::of(Form::Line, dns.ids(job)).on_laptop(wide).on_phone(tall);
+    let across = |y, count: u16, rows| {
+        Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(if count > 2 { 116.0 } else { 170.0 }).box_rows(rows)
+    };
     let (is_crowd, has_checkers) = (is_crowd(dns), dns.checkers > 0);
     let users = match is_crowd {
-        true => Zone::new(
-            Form::Grid,
-            dns.ids(Job::User),
-            Spot::dots([0.01, 0.02, 0.2, 0.62]),
-            Spot::dots([0.01, 0.27, 0.99, 0.39]),
-        )
-        .captioned(lang.pick("Plan: move 30 users, stop A", "计划：迁走 30 个用户，关闭 A")),
+        true => Zone::of(Form::Grid, dns.ids(Job::User))
+            .on_laptop(Spot::on_stage().x(0.01..=0.2).y(0.02..=0.62))
+            .on_phone(Spot::on_stage().x(0.01..=0.99).y(0.27..=0.39))
+            .captioned(lang.pick("Plan: move 30 users, stop A", "计划：迁走 30 个用户，关闭 A")),
         false => line(
             Job::User,
-            Spot::new([0.0, 0.0, 0.0, if dns.users > 3 { 1.0 } else { 0.66 }], 150.0, 1),
+            Spot::on_stage().x(0.0).y(0.0..=if dns.users > 3 { 1.0 } else { 0.66 }).box_width_px(150.0).box_rows(1),
             across(0.175, dns.users, 1),
         ),
     };
     let checkers = match dns.checkers {
-        ..=3 => Spot::new([0.7, 1.0, 1.0, 1.0], 122.0, 1),
-        _ => Spot::dots([0.8, 0.98, 0.98, 0.98]),
+        ..=3 => Spot::on_stage().x(0.7..=1.0).y(1.0).box_width_px(122.0).box_rows(1),
+        _ => Spot::on_stage().x(0.8..=0.98).y(0.98),
     };
     let low = if dns.resolvers > 2 { 0.65 } else { 0.48 };
     // On a phone, the gaps above and below the resolvers are just high enough for a message.
@@ -43,18 +42,26 @@ pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
     let (right, tall_right) = if has_checkers { (0.46, 0.46) } else { (0.55, 1.0) };
     vec![
         users,
-        line(Job::Resolver, Spot::new([0.47, 0.0, 0.47, low], 186.0, 2), across(middle, dns.resolvers, resolver_rows)),
+        line(
+            Job::Resolver,
+            Spot::on_stage().x(0.47).y(0.0..=low).box_width_px(186.0).box_rows(2),
+            across(middle, dns.resolvers, resolver_rows),
+        ),
         line(
             Job::NameServer,
-            Spot::new([1.0, 0.0, 1.0, if has_checkers { 0.53 } else { 1.0 }], 200.0, if has_checkers { 2 } else { 3 }),
+            Spot::on_stage()
+                .x(1.0)
+                .y(0.0..=if has_checkers { 0.53 } else { 1.0 })
+                .box_width_px(200.0)
+                .box_rows(if has_checkers { 2 } else { 3 }),
             across(1.0, dns.secondaries + 1, 1),
         ),
         line(
             Job::Site,
-            Spot::new([0.24, 1.0, right, 1.0], 140.0, 1),
-            Spot::new([0.0, 0.0, tall_right, 0.0], 110.0, site_rows),
+            Spot::on_stage().x(0.24..=right).y(1.0).box_width_px(140.0).box_rows(1),
+            Spot::on_stage().x(0.0..=tall_right).y(0.0).box_width_px(110.0).box_rows(site_rows),
         ),
-        line(Job::Checker, checkers, Spot::dots([0.76, 0.0, 0.98, 0.0]))
+        line(Job::Checker, checkers, Spot::on_stage().x(0.76..=0.98).y(0.0))
             .captioned(lang.pick("Checkers", "检查器"))
             .aside(),
     ]
@@ -109,7 +116,7 @@ fn server(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     // With checkers, a card on a phone needs the room that the role's tab would take.
     let role =
         if id == PRIMARY { lang.pick("primary", "主服务器") } else { lang.pick("secondary", "辅服务器") };
-    facts.crowned(id == PRIMARY).inspect(|| [kit::row(lang.pick("role", "角色"), role, true)]);
+    facts.crowned(id == PRIMARY).inspect(|| [disk_row(lang.pick("role", "角色"), role)]);
     let Some(zone) = slot.disk.zone else { return };
     if is_expired(world, id) {
         facts.show(Fact::new("record", "", vec![Piece::Bad(say!(lang, "copy expired", "副本已过期"))]).on_disk());

@@ -16,84 +16,171 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "ttl-floor" "Caches for at least five minutes" "至少缓存五分钟"
-        [] breaks "ttl-kept" in 10, shown ["ask_every_s" = 0] by 0;
-    "cached-for-ever" "Looks the name up only once" "域名只解析一次"
-        [] breaks "comes-over" in 10, shown ["users" = 1] by 0;
-    "fail-closed" "No healthy site, no address" "没有健康站点就不给地址"
-        ["checkers" = 1, "fails" = 1] breaks "never-empty" in 30, shown [] by 0;
-    "old-verdict-wins" "Accepts an outdated verdict" "接受过时的判定"
-        ["checkers" = 1, "probe_s" = 1, "latency_ms" = 400] breaks "newest-verdict" in 200,
-        shown ["probe_s" = 10, "latency_ms" = 100, "ask_every_s" = 0] by 0;
-    "serial-forgotten" "Forgets to raise the serial" "忘记增加序列号"
-        ["mode" = "zone"] breaks "same-serial-same-zone" in 10, shown [] by 0;
-    "negative-too-long" "Caches a missing name for a day" "把否定应答缓存一天"
-        ["mode" = "zone"] breaks "negative-bounded" in 30, shown ["ask_every_s" = 0] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::TtlFloor => {
+        id: "ttl-floor",
+        label: ("Caches for at least five minutes", "至少缓存五分钟"),
+        breaks: "ttl-kept",
+        found_within_runs: 10,
+        example_settings: ["ask_every_s" = 0],
+        example_seed: 0,
+    }
+    Variant::CachedForEver => {
+        id: "cached-for-ever",
+        label: ("Looks the name up only once", "域名只解析一次"),
+        breaks: "comes-over",
+        found_within_runs: 10,
+        example_settings: ["users" = 1],
+        example_seed: 0,
+    }
+    Variant::FailClosed => {
+        id: "fail-closed",
+        label: ("No healthy site, no address", "没有健康站点就不给地址"),
+        settings: ["checkers" = 1, "fails" = 1],
+        breaks: "never-empty",
+        found_within_runs: 30,
+        example_seed: 0,
+    }
+    Variant::OldVerdictWins => {
+        id: "old-verdict-wins",
+        label: ("Accepts an outdated verdict", "接受过时的判定"),
+        settings: ["checkers" = 1, "probe_s" = 1, "latency_ms" = 400],
+        breaks: "newest-verdict",
+        found_within_runs: 200,
+        example_settings: ["probe_s" = 10, "latency_ms" = 100, "ask_every_s" = 0],
+        example_seed: 0,
+    }
+    Variant::SerialForgotten => {
+        id: "serial-forgotten",
+        label: ("Forgets to raise the serial", "忘记增加序列号"),
+        settings: ["mode" = "zone"],
+        breaks: "same-serial-same-zone",
+        found_within_runs: 10,
+        example_seed: 0,
+    }
+    Variant::NegativeTooLong => {
+        id: "negative-too-long",
+        label: ("Caches a missing name for a day", "把否定应答缓存一天"),
+        settings: ["mode" = "zone"],
+        breaks: "negative-bounded",
+        found_within_runs: 30,
+        example_settings: ["ask_every_s" = 0],
+        example_seed: 0,
+    }
 }
 
 built! {
-    "answer" in ["mode" = "zone", "stale" = "on"] {
-        Needed "left" Variant::FullTtl;
-        Wrong "floor" Variant::TtlFloor;
-        Needed "negative" Variant::NegativeTooLong;
-        Idle "cap" Variant::CapsTwice;
-        Needed "ask" Variant::StaleFirst;
+    rule "answer", search_settings: ["mode" = "zone", "stale" = "on"] {
+        line "left" => { role: Needed, if_left_out: Variant::FullTtl }
+        line "floor" => { role: Wrong, if_included: Variant::TtlFloor }
+        line "negative" => { role: Needed, if_left_out: Variant::NegativeTooLong }
+        line "cap" => { role: Idle, if_included: Variant::CapsTwice }
+        line "ask" => { role: Needed, if_left_out: Variant::StaleFirst }
     }
-    "transfer" in ["mode" = "zone", "ask_every_s" = 0] {
-        Needed "serial" Variant::SerialForgotten;
-        Idle "equal" Variant::SkipsEqual;
-        Needed "compare" Variant::NeverTransfers;
-        Wrong "swap" Variant::SerialsSwapped;
+    rule "transfer", search_settings: ["mode" = "zone", "ask_every_s" = 0] {
+        line "serial" => { role: Needed, if_left_out: Variant::SerialForgotten }
+        line "equal" => { role: Idle, if_included: Variant::SkipsEqual }
+        line "compare" => { role: Needed, if_left_out: Variant::NeverTransfers }
+        line "swap" => { role: Wrong, if_included: Variant::SerialsSwapped }
     }
 }
 
 /// The interval between probes.
 #[rustfmt::skip]
-pub const PROBE: Param = param!("probe_s", 1..=60 "s", 10, "Probe interval", "探测间隔",
-    "Each checker probes both sites this often.", "每个检查器按此间隔探测两个站点。");
+pub const PROBE: Param = param!("probe_s", 1..=60 "s", default: 10,
+    label: ("Probe interval", "探测间隔"),
+    help: ("Each checker probes both sites this often.", "每个检查器按此间隔探测两个站点。"));
 /// The failure threshold.
 #[rustfmt::skip]
-pub const FAILS: Param = param!("fails", 1..=10, 3, "Failure threshold", "失败阈值",
-    "This many failed probes in a row make a site unhealthy.", "探测连续失败这么多次，站点即为不健康。");
+pub const FAILS: Param = param!("fails", 1..=10, default: 3,
+    label: ("Failure threshold", "失败阈值"),
+    help: ("This many failed probes in a row make a site unhealthy.", "探测连续失败这么多次，站点即为不健康。"));
 
 #[rustfmt::skip]
 static PARAMS: [Param; 24] = [
-    param!("mode", among [
-        "failover" "A site fails" "站点故障",
-        "crowd" "Thirty users" "三十个用户",
-        "zone" "Copies of a zone" "区域的副本",
-    ], "failover", "Scenario", "场景",
-        "The last scenario has no checkers, and its zone expires quickly.", "最后一个场景没有检查器，区域也很快过期。"),
-    param!("variant", variants VARIANTS, "Breaks one rule to show its purpose.", "破坏一条规则，以说明它的作用。"),
-    param!("ttl_s", 0..=3_600 "s", 45, "Time to live (TTL)", "生存时间（TTL）",
-        "A cache may keep an address for this long.", "地址可以缓存这么久。"),
-    param!("users", 1..=6, 3, "Users", "用户数", "Each user always asks the same resolver.", "每个用户总是询问同一个解析器。"),
-    param!("resolvers", 1..=3, 2, "Resolvers", "解析器数", "Each resolver has its own cache.", "每个解析器都有自己的缓存。"),
-    param!("secondaries", 0..=2, 1, "Secondaries", "辅服务器数", "These name servers copy the records of N1.", "这些域名服务器复制 N1 的记录。"),
-    param!("checkers", 1..=5, 3, "Checkers", "检查器数", "The checkers take turns probing the sites.", "各检查器轮流探测站点。"),
+    param!("mode",
+        among [
+            "failover" => ("A site fails", "站点故障"),
+            "crowd" => ("Thirty users", "三十个用户"),
+            "zone" => ("Copies of a zone", "区域的副本"),
+        ],
+        default: "failover",
+        label: ("Scenario", "场景"),
+        help: (
+            "The last scenario has no checkers, and its zone expires quickly.",
+            "最后一个场景没有检查器，区域也很快过期。",
+        )),
+    param!("variant", variants VARIANTS,
+        help: ("Breaks one rule to show its purpose.", "破坏一条规则，以说明它的作用。")),
+    param!("ttl_s", 0..=3_600 "s", default: 45,
+        label: ("Time to live (TTL)", "生存时间（TTL）"),
+        help: ("A cache may keep an address for this long.", "地址可以缓存这么久。")),
+    param!("users", 1..=6, default: 3,
+        label: ("Users", "用户数"),
+        help: ("Each user always asks the same resolver.", "每个用户总是询问同一个解析器。")),
+    param!("resolvers", 1..=3, default: 2,
+        label: ("Resolvers", "解析器数"),
+        help: ("Each resolver has its own cache.", "每个解析器都有自己的缓存。")),
+    param!("secondaries", 0..=2, default: 1,
+        label: ("Secondaries", "辅服务器数"),
+        help: ("These name servers copy the records of N1.", "这些域名服务器复制 N1 的记录。")),
+    param!("checkers", 1..=5, default: 3,
+        label: ("Checkers", "检查器数"),
+        help: ("The checkers take turns probing the sites.", "各检查器轮流探测站点。")),
     PROBE,
     FAILS,
-    param!("rises", 1..=10, 3, "Recovery threshold", "恢复阈值",
-        "This many successful probes in a row make a site healthy.", "探测连续成功这么多次，站点即为健康。"),
-    param!("probe_timeout_s", 1..=10 "s", 2, "Probe timeout", "探测超时",
-        "An unanswered probe fails after this time, or at the next probe.", "超过此时间或到下次探测时仍无应答，探测即失败。"),
-    param!("agree", among ["few" "Over 18 %" "超过 18%", "majority" "A majority" "多数", "all" "All" "全部"], "few",
-        "Checkers needed", "所需检查器", "This share of the checkers must call a site healthy.", "判定站点健康的检查器须达到此比例。"),
-    param!("ask_every_s", 0..=60 "s", 5, "Visit interval", "访问间隔", "At 0, users visit only on request.", "设为 0 时，用户只按指令访问。"),
-    param!("app_cache", among ["none" "None" "无", "left" "Remaining TTL" "剩余 TTL", "anew" "Full TTL" "完整 TTL"], "none",
-        "Application cache", "应用缓存", "Each user keeps an address for this long.", "每个用户把地址保留这么久。"),
-    param!("min_ttl_s", 0..=3_600 "s", 0, "Minimum TTL", "TTL 下限", "Resolvers raise lower TTLs to this value.", "解析器把更低的 TTL 提高到此值。"),
-    param!("stale", flag, 0, "Stale answers", "陈旧应答",
-        "Resolvers use an expired address if no name server answers.", "域名服务器都不应答时，解析器使用过期的地址。"),
-    param!("max_stale_s", 1..=259_200 "s", 86_400, "Stale limit", "陈旧期限", "An expired address stays usable for this long.", "地址过期后还能使用这么久。"),
-    param!("recheck_s", 1..=300 "s", 30, "Pause after a failed lookup", "解析失败后的间歇",
-        "A resolver waits this long before it asks again.", "解析器等待这么久才再次查询。"),
-    param!("refresh_s", 1..=3_600 "s", 15, "Zone refresh", "区域刷新间隔", "A secondary compares serials this often.", "辅服务器按此间隔比较序列号。"),
-    param!("retry_s", 1..=900 "s", 5, "Zone retry", "区域重试间隔", "A secondary repeats a failed refresh this often.", "辅服务器按此间隔重试失败的刷新。"),
-    param!("expire_s", 1..=86_400 "s", 40, "Zone expiry", "区域过期时间", "A copy stays valid for this long after a refresh.", "副本在刷新后的这段时间内有效。"),
-    param!("minimum_s", 0..=3_600 "s", 60, "Negative TTL", "否定应答的 TTL", "A cache may remember a missing name for this long.", "“域名不存在”可以缓存这么久。"),
-    param!("latency_ms", 1..=500 "ms", 100, "Message delay, mean", "消息平均延迟", "Delays vary by up to half of this.", "实际延迟最多上下浮动一半。"),
+    param!("rises", 1..=10, default: 3,
+        label: ("Recovery threshold", "恢复阈值"),
+        help: ("This many successful probes in a row make a site healthy.", "探测连续成功这么多次，站点即为健康。")),
+    param!("probe_timeout_s", 1..=10 "s", default: 2,
+        label: ("Probe timeout", "探测超时"),
+        help: (
+            "An unanswered probe fails after this time, or at the next probe.",
+            "超过此时间或到下次探测时仍无应答，探测即失败。",
+        )),
+    param!("agree",
+        among ["few" => ("Over 18 %", "超过 18%"), "majority" => ("A majority", "多数"), "all" => ("All", "全部")],
+        default: "few",
+        label: ("Checkers needed", "所需检查器"),
+        help: ("This share of the checkers must call a site healthy.", "判定站点健康的检查器须达到此比例。")),
+    param!("ask_every_s", 0..=60 "s", default: 5,
+        label: ("Visit interval", "访问间隔"),
+        help: ("At 0, users visit only on request.", "设为 0 时，用户只按指令访问。")),
+    param!("app_cache",
+        among ["none" => ("None", "无"), "left" => ("Remaining TTL", "剩余 TTL"), "anew" => ("Full TTL", "完整 TTL")],
+        default: "none",
+        label: ("Application cache", "应用缓存"),
+        help: ("Each user keeps an address for this long.", "每个用户把地址保留这么久。")),
+    param!("min_ttl_s", 0..=3_600 "s", default: 0,
+        label: ("Minimum TTL", "TTL 下限"),
+        help: ("Resolvers raise lower TTLs to this value.", "解析器把更低的 TTL 提高到此值。")),
+    param!("stale", flag, default: 0,
+        label: ("Stale answers", "陈旧应答"),
+        help: (
+            "Resolvers use an expired address if no name server answers.",
+            "域名服务器都不应答时，解析器使用过期的地址。",
+        )),
+    param!("max_stale_s", 1..=259_200 "s", default: 86_400,
+        label: ("Stale limit", "陈旧期限"),
+        help: ("An expired address stays usable for this long.", "地址过期后还能使用这么久。")),
+    param!("recheck_s", 1..=300 "s", default: 30,
+        label: ("Pause after a failed lookup", "解析失败后的间歇"),
+        help: ("A resolver waits this long before it asks again.", "解析器等待这么久才再次查询。")),
+    param!("refresh_s", 1..=3_600 "s", default: 15,
+        label: ("Zone refresh", "区域刷新间隔"),
+        help: ("A secondary compares serials this often.", "辅服务器按此间隔比较序列号。")),
+    param!("retry_s", 1..=900 "s", default: 5,
+        label: ("Zone retry", "区域重试间隔"),
+        help: ("A secondary repeats a failed refresh this often.", "辅服务器按此间隔重试失败的刷新。")),
+    param!("expire_s", 1..=86_400 "s", default: 40,
+        label: ("Zone expiry", "区域过期时间"),
+        help: ("A copy stays valid for this long after a refresh.", "副本在刷新后的这段时间内有效。")),
+    param!("minimum_s", 0..=3_600 "s", default: 60,
+        label: ("Negative TTL", "否定应答的 TTL"),
+        help: ("A cache may remember a missing name for this long.", "“域名不存在”可以缓存这么久。")),
+    param!("latency_ms", 1..=500 "ms", default: 100,
+        label: ("Message delay, mean", "消息平均延迟"),
+        help: ("Delays vary by up to half of this.", "实际延迟最多上下浮动一半。")),
     param!("rule", built of RULES),
 ];
 
@@ -165,7 +252,7 @@ impl Lesson for This {
             recheck_s: seconds("recheck_s"),
             ask_every: span("ask_every_s"),
             app_cache: chosen.place("app_cache", &[AppCache::None, AppCache::Left, AppCache::Anew]),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         };
         match mode(params) {
             Mode::Failover => {}

@@ -21,7 +21,7 @@ const MOVE: Micros = Micros::from_s(10);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Dns>> {
     vec![
-        task!("worst-user", [
+        task!("worst-user", settings: [
             "mode" = "failover", "variant" = "none", "ttl_s" = 60, "probe_s" = 10, "fails" = 3, "probe_timeout_s" = 2,
             "app_cache" = "none", "min_ttl_s" = 0
         ], |world, step, it: Attempt| {
@@ -32,7 +32,7 @@ pub fn tasks() -> Vec<Task<Dns>> {
             it.since_crash(world.now()) >= NEARLY_WORST && tries_a(step), due it.crashed_at.map(|at| at + NEARLY_WORST)
                 => ("a user tries A that late: {} s so far", "届时仍有用户尝试 A：已过 {} 秒", it.since_crash(world.now()).as_ms() / 1_000);
         }),
-        task!("unnoticed", ["variant" = "none", "ttl_s" = 45, "ask_every_s" = 5, "app_cache" = "none"], |world, step, it: Attempt| {
+        task!("unnoticed", settings: ["variant" = "none", "ttl_s" = 45, "ask_every_s" = 5, "app_cache" = "none"], |world, step, it: Attempt| {
             never matches!(outcome(step), Some(Outcome::TimedOut(_) | Outcome::NoAddress)) => ("no visit fails", "没有失败的访问");
             never it.has_other_fault || asks(world, step, Job::Resolver)
                 => ("no fault but A's crash, and no request to a resolver", "除 A 崩溃外没有其他故障，也不操作解析器");
@@ -40,36 +40,36 @@ pub fn tasks() -> Vec<Task<Dns>> {
                 => ("www points to B, and A crashes within 10 s of that", "www 指向 B，此后 10 秒内 A 崩溃");
             waits MOVE, since it.crashed_at => ("10 s more pass", "再过 10 秒");
         }),
-        task!("nobody-home", ["variant" = "none", "stale" = "on"], |world, step| {
+        task!("nobody-home", settings: ["variant" = "none", "stale" = "on"], |world, step| {
             world.protocol().ids(Job::NameServer).all(|id| is_down(world, id)) => ("all name servers are down", "域名服务器全部宕机");
             served_stale(world, step) => ("a resolver gives an address whose TTL has run out", "解析器给出 TTL 已耗尽的地址");
         }),
-        task!("false-alarm", ["mode" = "failover", "variant" = "none", "checkers" = 3, "agree" = "few"], |world, step| {
+        task!("false-alarm", settings: ["mode" = "failover", "variant" = "none", "checkers" = 3, "agree" = "few"], |world, step| {
             never inputs(step).any(|input| !is_well(world, A) || *input == ask(PRIMARY, &Ask::Point(Site::B)))
                 => ("A has always run well, and nobody has pointed www to B by hand", "A 始终正常运行，也没有人手动把 www 指向 B");
             all_reach_a(world) => ("every user can reach A", "每个用户都能连上 A");
             points_to_b(world) => ("N1 points www to B", "N1 把 www 指向 B");
         }),
-        task!("forgotten-zone", ["mode" = "zone", "variant" = "none", "expire_s" = 40, "refresh_s" = 15], |world, step| {
+        task!("forgotten-zone", settings: ["mode" = "zone", "variant" = "none", "expire_s" = 40, "refresh_s" = 15], |world, step| {
             milestone world.protocol().ids(Job::NameServer).any(|id| is_expired(world, id))
                 => ("a secondary has no valid copy", "辅服务器没有有效的副本");
             response(world, step, Job::NameServer).is_some_and(|(.., answer)| answer.data == Data::ServFail)
                 => ("a resolver asks it, and gets an error", "解析器向它查询，得到错误");
         }),
-        task!("break-floor", ["variant" = "ttl-floor", "ask_every_s" = 0], breaks "ttl-kept"),
-        task!("break-once", ["variant" = "cached-for-ever", "ttl_s" = 45, "ask_every_s" = 5], |world, _| {
+        task!("break-floor", settings: ["variant" = "ttl-floor", "ask_every_s" = 0], breaks "ttl-kept"),
+        task!("break-once", settings: ["variant" = "cached-for-ever", "ttl_s" = 45, "ask_every_s" = 5], |world, _| {
             all_say_b(world) => ("every name server says B", "所有域名服务器都指向 B");
             is_anyone_at_a(world) => ("a user still goes to A", "仍有用户前往 A");
             lasts Micros::from_s(60);
         }),
-        task!("break-closed", ["mode" = "failover", "variant" = "fail-closed"], breaks "never-empty"),
-        task!("break-verdict", ["mode" = "failover", "variant" = "old-verdict-wins", "checkers" = 1, "ask_every_s" = 0], breaks "newest-verdict"),
-        task!("break-serial", ["mode" = "zone", "variant" = "serial-forgotten"], breaks "same-serial-same-zone"),
-        task!("break-negative", ["mode" = "zone", "variant" = "negative-too-long"], breaks "negative-bounded"),
-        task!("build-answer", ["rule" = "answer", "variant" = "none", "ask_every_s" = 0], |_, step| {
+        task!("break-closed", settings: ["mode" = "failover", "variant" = "fail-closed"], breaks "never-empty"),
+        task!("break-verdict", settings: ["mode" = "failover", "variant" = "old-verdict-wins", "checkers" = 1, "ask_every_s" = 0], breaks "newest-verdict"),
+        task!("break-serial", settings: ["mode" = "zone", "variant" = "serial-forgotten"], breaks "same-serial-same-zone"),
+        task!("break-negative", settings: ["mode" = "zone", "variant" = "negative-too-long"], breaks "negative-bounded"),
+        task!("build-answer", settings: ["rule" = "answer", "variant" = "none", "ask_every_s" = 0], |_, step| {
             noted(step, |_, note| matches!(note, Note::Hit)) => ("a resolver answers from its cache", "解析器用缓存应答");
         }),
-        task!("build-transfer", ["rule" = "transfer", "variant" = "none", "probe_s" = 2], |_, step| {
+        task!("build-transfer", settings: ["rule" = "transfer", "variant" = "none", "probe_s" = 2], |_, step| {
             noted(step, |_, note| matches!(note, Note::Transferred(_))) => ("a secondary copies a newer zone", "辅服务器复制了较新的区域");
         }),
     ]
@@ -79,18 +79,18 @@ pub fn tasks() -> Vec<Task<Dns>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Dns>> {
     vec![
-        mistake!("lower-late", "unnoticed.tempting", [],
+        mistake!("lower-late", script: "unnoticed.tempting", settings: [],
             |world, step| outcome(step) == Some(Outcome::TimedOut(Site::A)) && zone(world, PRIMARY).is_some_and(|zone| zone.ttl_s == 1)),
-        mistake!("propagates", "propagates", ["mode" = "crowd"], left_behind(30)),
-        mistake!("takes-over", "steady", ["mode" = "zone", "ttl_s" = 0, "ask_every_s" = 0],
+        mistake!("propagates", script: "propagates", settings: ["mode" = "crowd"], left_behind(30)),
+        mistake!("takes-over", script: "steady", settings: ["mode" = "zone", "ttl_s" = 0, "ask_every_s" = 0],
             |world, step| is_well(world, PRIMARY) && response(world, step, Job::NameServer).is_some_and(|(id, ..)| id != PRIMARY)),
-        mistake!("low-is-free", "steady", ["ttl_s" = 0, "ask_every_s" = 0], when_remembered(many_queries)),
-        mistake!("stop-answering", "break-closed", ["variant" = "fail-closed"], breaks "never-empty"),
-        mistake!("more-servers", "crash", ["mode" = "crowd", "secondaries" = 2, "checkers" = 5], left_behind(10)),
-        mistake!("forwards", "forwards", ["mode" = "zone", "ttl_s" = 0], |_, step| matches!(fired(step), Some(Timer::Try(_)))),
-        mistake!("harmonic", "crash", [], left_behind(10)),
-        mistake!("if-empty", "break-once", ["variant" = "cached-for-ever"], left_behind(60)),
-        mistake!("no-way-back", "no-way-back", ["mode" = "zone", "users" = 1, "ttl_s" = 0, "ask_every_s" = 2],
+        mistake!("low-is-free", script: "steady", settings: ["ttl_s" = 0, "ask_every_s" = 0], when_remembered(many_queries)),
+        mistake!("stop-answering", script: "break-closed", settings: ["variant" = "fail-closed"], breaks "never-empty"),
+        mistake!("more-servers", script: "crash", settings: ["mode" = "crowd", "secondaries" = 2, "checkers" = 5], left_behind(10)),
+        mistake!("forwards", script: "forwards", settings: ["mode" = "zone", "ttl_s" = 0], |_, step| matches!(fired(step), Some(Timer::Try(_)))),
+        mistake!("harmonic", script: "crash", settings: [], left_behind(10)),
+        mistake!("if-empty", script: "break-once", settings: ["variant" = "cached-for-ever"], left_behind(60)),
+        mistake!("no-way-back", script: "no-way-back", settings: ["mode" = "zone", "users" = 1, "ttl_s" = 0, "ask_every_s" = 2],
             when_remembered(back_and_forth)),
     ]
 }

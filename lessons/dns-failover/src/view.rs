@@ -7,7 +7,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, Micros, NodeId, Slot, World};
 use kit::scene::{Chart, NodeKind, Pictogram, TimerArc, Tint, Zone};
 use kit::session::{Lesson, Params, Past, Picture, Sampling, ViewRow, Wording};
-use kit::{row, row_if};
+use kit::{disk_row, row_if};
 
 /// The colours of A and B.
 pub const SITES: [Tint; 2] = [Tint(5), Tint(3)];
@@ -102,20 +102,20 @@ pub fn rows(world: &World<Dns>, slot: &Slot<Dns>, lang: Lang) -> Vec<ViewRow> {
     };
     let mut rows = Vec::new();
     if let Some(zone) = disk.zone {
-        rows.push(row(lang.pick("serial", "序列号"), zone.serial.to_string(), true));
+        rows.push(disk_row(lang.pick("serial", "序列号"), zone.serial.to_string()));
         for name in Name::ALL {
             rows.push(record(name, Some(zone.look_up(name, dns.minimum_s)), true));
         }
     }
     match &slot.node {
-        Some(Node::Primary) => rows.push(row(lang.pick("preferred site", "首选站点"), letter(disk.preferred), true)),
+        Some(Node::Primary) => rows.push(disk_row(lang.pick("preferred site", "首选站点"), letter(disk.preferred))),
         Some(Node::Secondary) => {
             let left = Micros(disk.good_until_us.saturating_sub(now).try_into().unwrap_or(0));
-            rows.push(row(lang.pick("expires in", "剩余有效期"), left.to_string(), true));
+            rows.push(disk_row(lang.pick("expires in", "剩余有效期"), left.to_string()));
         }
         Some(Node::Checker(_)) => {
             for site in Site::ALL {
-                rows.push(row(letter(site), health(!disk.is_unhealthy[site as usize], lang), true));
+                rows.push(disk_row(letter(site), health(!disk.is_unhealthy[site as usize], lang)));
             }
         }
         Some(Node::Resolver(names)) => {

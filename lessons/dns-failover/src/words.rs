@@ -62,25 +62,72 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         say!(lang, "verdict {seq}: {} is {}", "{seq} 号判定：{} {}", letter(site), health(is_healthy, lang))
     };
     kit::messages! { wanted, match message {
-        Query { name, .. } => Data Asks "Q" "answer_query" ("where is {}?", "{} 在哪？", domain(*name)),
-            ("query for {}", "查询 {}", domain(*name));
-        Response { name, answer, .. } if answer.data.has_address() => Data Answers "R" "on_address"
-            ("{} is at", "{} 位于", domain(*name)) + {(content(answer.data, lang).to_owned(), tint(answer.data))}, {answer_words(*answer, lang)};
-        Response { name, answer, .. } => Data Answers "E" "on_address" {record(*name, answer.data, lang)}, {answer_words(*answer, lang)};
-        Probe { seq } => Periodic Asks "P" "on_message" ("probe", "探测"), ("probe {seq}", "{seq} 号探测");
-        ProbeOk { seq } => Periodic Acks "ok" "end_probe" ("I am up", "运行正常"), ("reply to probe {seq}", "{seq} 号探测的应答");
-        Verdict { site, seq, is_healthy: true } => Periodic Asks "V" "on_verdict"
-            ("{} healthy", "{} 健康", letter(*site)), {verdict(*site, seq, true)};
-        Verdict { site, seq, .. } => Vote Asks "V!" "on_verdict" ("{} unhealthy", "{} 不健康", letter(*site)), {verdict(*site, seq, false)};
-        Notify { serial } => Control Asks "N" "ask_serial" ("zone changed", "区域已变更"),
-            ("notification of serial {serial}", "通知：序列号 {serial}");
-        SoaQuery => Control Asks "S?" "serve_secondary" ("your serial?", "序列号是多少？"), ("query for the serial", "查询序列号");
-        Soa { serial } => Control Answers "S" "on_serial" ("serial {serial}", "序列号 {serial}");
-        TransferQuery => Control Asks "Z?" "serve_secondary" ("send the zone", "请传送区域"), ("request for the zone", "请求区域传送");
-        Transfer(zone) => Control Answers "Z" "on_transfer" ("zone", "区域") + {(record(Name::Www, zone.www, lang), tint(zone.www))},
-            ("zone #{}", "区域 #{}", zone.serial);
-        Connect { .. } => Client Asks "C" "on_message" ("open page", "打开页面"), ("connection", "连接");
-        Page { .. } => Client Answers "D" "on_page" ("page", "页面");
+        Query { name, .. } => {
+            kind: Data, exchange: Asks, letters: "Q", handler: "answer_query",
+            label: ("where is {}?", "{} 在哪？", domain(*name)),
+            description: ("query for {}", "查询 {}", domain(*name)),
+        }
+        Response { name, answer, .. } if answer.data.has_address() => {
+            kind: Data, exchange: Answers, letters: "R", handler: "on_address",
+            label: ("{} is at", "{} 位于", domain(*name)),
+            badge: (content(answer.data, lang).to_owned(), tint(answer.data)),
+            description: {answer_words(*answer, lang)},
+        }
+        Response { name, answer, .. } => {
+            kind: Data, exchange: Answers, letters: "E", handler: "on_address",
+            label: {record(*name, answer.data, lang)},
+            description: {answer_words(*answer, lang)},
+        }
+        Probe { seq } => {
+            kind: Periodic, exchange: Asks, letters: "P", handler: "on_message",
+            label: ("probe", "探测"),
+            description: ("probe {seq}", "{seq} 号探测"),
+        }
+        ProbeOk { seq } => {
+            kind: Periodic, exchange: Acks, letters: "ok", handler: "end_probe",
+            label: ("I am up", "运行正常"),
+            description: ("reply to probe {seq}", "{seq} 号探测的应答"),
+        }
+        Verdict { site, seq, is_healthy: true } => {
+            kind: Periodic, exchange: Asks, letters: "V", handler: "on_verdict",
+            label: ("{} healthy", "{} 健康", letter(*site)),
+            description: {verdict(*site, seq, true)},
+        }
+        Verdict { site, seq, .. } => {
+            kind: Vote, exchange: Asks, letters: "V!", handler: "on_verdict",
+            label: ("{} unhealthy", "{} 不健康", letter(*site)),
+            description: {verdict(*site, seq, false)},
+        }
+        Notify { serial } => {
+            kind: Control, exchange: Asks, letters: "N", handler: "ask_serial",
+            label: ("zone changed", "区域已变更"),
+            description: ("notification of serial {serial}", "通知：序列号 {serial}"),
+        }
+        SoaQuery => {
+            kind: Control, exchange: Asks, letters: "S?", handler: "serve_secondary",
+            label: ("your serial?", "序列号是多少？"),
+            description: ("query for the serial", "查询序列号"),
+        }
+        Soa { serial } => {
+            kind: Control, exchange: Answers, letters: "S", handler: "on_serial",
+            label: ("serial {serial}", "序列号 {serial}"),
+        }
+        TransferQuery => {
+            kind: Control, exchange: Asks, letters: "Z?", handler: "serve_secondary",
+            label: ("send the zone", "请传送区域"),
+            description: ("request for the zone", "请求区域传送"),
+        }
+        Transfer(zone) => {
+            kind: Control, exchange: Answers, letters: "Z", handler: "on_transfer",
+            label: ("zone", "区域"), badge: (record(Name::Www, zone.www, lang), tint(zone.www)),
+            description: ("zone #{}", "区域 #{}", zone.serial),
+        }
+        Connect { .. } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "on_message",
+            label: ("open page", "打开页面"),
+            description: ("connection", "连接"),
+        }
+        Page { .. } => { kind: Client, exchange: Answers, letters: "D", handler: "on_page", label: ("page", "页面") }
     }}
 }
 
@@ -88,20 +135,61 @@ pub fn note(note: &Note, world: Option<&World<Dns>>, lang: Lang) -> NoteRow {
     use Note::*;
     let target = |data: Data| if data.has_address() { content(data, lang) } else { lang.pick("no site", "空地址") };
     kit::notes! { world, lang, match note {
-        ProbeFailed(site) => Minor ("counts its unanswered probe of {} as a failure", "把对 {} 的一次无应答探测记为失败", letter(*site)),
-            moment "probe fails" "探测失败";
-        Changed(zone) => Major ("points {0} to {1} with a TTL of {2} s, under serial {3}", "把 {0} 指向 {1}，TTL 为 {2} 秒，序列号为 {3}",
-                if zone.has_new { lang.pick("www and “new”", "www 和 new") } else { "www" }, target(zone.www), zone.ttl_s, zone.serial),
-            mark Role, moment "zone edited" "区域变更", begins ("points to {}", "指向 {}", target(zone.www)) {tint(zone.www)};
-        Transferred(serial) => Major ("copies the primary's records, with serial {serial}", "从主服务器复制序列号为 {serial} 的记录"),
-            mark Commit, moment "zone copied" "已复制区域";
-        Refreshed => Minor ("renews its copy of the primary's records", "为自己的记录副本续期"), ends state;
-        Expired => Major ("has no valid copy of the records, and can answer only with errors", "没有有效的记录副本，只能以错误应答"),
-            mark Role, moment "expired" "已过期", begins ("no valid copy", "无有效副本") {FAILED};
-        Fetched(name, answer) => Minor ("caches the answer “{}”, whose TTL is {} s", "缓存应答“{}”，其 TTL 为 {} 秒",
-            record(*name, answer.data, lang), answer.ttl_s), mark Commit, moment "cached" "存入缓存";
-        Hit => Detail ("answers from its cache", "用缓存应答");
-        AllFailed(name) => Major ("gives up on {} after asking every name server twice", "向每台域名服务器查询两次后，放弃解析 {}", domain(*name));
+        ProbeFailed(site) => {
+            rank: Minor,
+            text: ("counts its unanswered probe of {} as a failure", "把对 {} 的一次无应答探测记为失败", letter(*site)),
+            history_label: ("probe fails", "探测失败"),
+        }
+        Changed(zone) => {
+            rank: Major,
+            text: (
+                "points {0} to {1} with a TTL of {2} s, under serial {3}",
+                "把 {0} 指向 {1}，TTL 为 {2} 秒，序列号为 {3}",
+                if zone.has_new { lang.pick("www and “new”", "www 和 new") } else { "www" }, target(zone.www), zone.ttl_s, zone.serial,
+            ),
+            timeline_mark: Role,
+            history_label: ("zone edited", "区域变更"),
+            begins_state: ("points to {}", "指向 {}", target(zone.www)),
+            tint: tint(zone.www),
+        }
+        Transferred(serial) => {
+            rank: Major,
+            text: ("copies the primary's records, with serial {serial}", "从主服务器复制序列号为 {serial} 的记录"),
+            timeline_mark: Commit, history_label: ("zone copied", "已复制区域"),
+        }
+        Refreshed => {
+            rank: Minor, text: ("renews its copy of the primary's records", "为自己的记录副本续期"),
+            ends_state: true,
+        }
+        Expired => {
+            rank: Major,
+            text: (
+                "has no valid copy of the records, and can answer only with errors",
+                "没有有效的记录副本，只能以错误应答",
+            ),
+            timeline_mark: Role,
+            history_label: ("expired", "已过期"),
+            begins_state: ("no valid copy", "无有效副本"),
+            tint: FAILED,
+        }
+        Fetched(name, answer) => {
+            rank: Minor,
+            text: (
+                "caches the answer “{}”, whose TTL is {} s",
+                "缓存应答“{}”，其 TTL 为 {} 秒",
+                record(*name, answer.data, lang), answer.ttl_s,
+            ),
+            timeline_mark: Commit, history_label: ("cached", "存入缓存"),
+        }
+        Hit => { rank: Detail, text: ("answers from its cache", "用缓存应答") }
+        AllFailed(name) => {
+            rank: Major,
+            text: (
+                "gives up on {} after asking every name server twice",
+                "向每台域名服务器查询两次后，放弃解析 {}",
+                domain(*name),
+            ),
+        }
     }}
 }
 

@@ -8,7 +8,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::scene::Tint;
 use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{self, FINE, Formula, axis, line, points, wrong};
+use kit::sweep::{self, FINE, Formula, axis, points, wrong};
 use kit::{ask, noted, param};
 
 /// The random stream of a trial. Nodes and links use lower numbers.
@@ -49,15 +49,23 @@ fn dead(_: &Params, _: usize, recheck_s: f64, seed: u64) -> Option<f64> {
 }
 
 #[rustfmt::skip]
-static HEAL: [Param; 2] = [FINE, param!("blocks", 30..=600, 240, "Blocks", "数据块数", "On the dead node.", "死亡节点上的数据块数。")];
+static HEAL: [Param; 2] = [FINE, param!("blocks", 30..=600, default: 240,
+    label: ("Blocks", "数据块数"),
+    help: ("On the dead node.", "死亡节点上的数据块数。"))];
 #[rustfmt::skip]
 static RACKS: [Param; 3] = [
     FINE,
-    param!("racks", 2..=10, 3, "Racks", "机架数", "One of them fails.", "其中一个发生故障。"),
-    param!("per_rack", 3..=20, 3, "Data nodes per rack", "每个机架的数据节点数", "They fail together.", "它们同时故障。"),
+    param!("racks", 2..=10, default: 3,
+        label: ("Racks", "机架数"),
+        help: ("One of them fails.", "其中一个发生故障。")),
+    param!("per_rack", 3..=20, default: 3,
+        label: ("Data nodes per rack", "每个机架的数据节点数"),
+        help: ("They fail together.", "它们同时故障。")),
 ];
 #[rustfmt::skip]
-static POWER: [Param; 2] = [FINE, param!("blocks", 100..=20_000, 10_000, "Blocks", "数据块数", "On 100 nodes.", "分布在 100 个节点上。")];
+static POWER: [Param; 2] = [FINE, param!("blocks", 100..=20_000, default: 10_000,
+    label: ("Blocks", "数据块数"),
+    help: ("On 100 nodes.", "分布在 100 个节点上。"))];
 
 fn heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> {
     let mut hdfs = Hdfs { recheck_s: 5, ..Hdfs::new((live as u16 + 1) / 3, 3) };
@@ -137,11 +145,14 @@ const fn formula(label: Text, value: Formula) -> Theory {
 }
 
 fn measured(_: &Params) -> Vec<Series> {
-    vec![line(Text::new("Measured", "实测"), 5)]
+    vec![Series { label: Text::new("Measured", "实测"), tint: Tint(5) }]
 }
 
 fn policies(_: &Params) -> Vec<Series> {
-    vec![line(Text::new("Any three nodes", "任意三个节点"), 5), line(Text::new("The rack rule", "机架规则"), 3)]
+    vec![
+        Series { label: Text::new("Any three nodes", "任意三个节点"), tint: Tint(5) },
+        Series { label: Text::new("The rack rule", "机架规则"), tint: Tint(3) },
+    ]
 }
 
 const LOSS: Text = Text::new("Chance of losing a block", "丢失数据块的概率");

@@ -23,29 +23,24 @@ pub fn zones(hdfs: &Hdfs, lang: Lang) -> Vec<Zone> {
         let x = f64::from(rack) / f64::from(hdfs.racks - 1);
         let wide_x = 0.36 + 0.64 * x;
         let nodes = hdfs.data_nodes().only(&|id| hdfs.rack(id) == rack);
-        Zone::new(
-            Form::Line,
-            nodes,
-            Spot::new([wide_x, 0.02, wide_x, 1.0], wide_px, 1),
-            Spot::new([x, top, x, 1.0], tall_px, 0),
-        )
-        .captioned(lang.pick(en, zh))
+        Zone::of(Form::Line, nodes)
+            .on_laptop(Spot::on_stage().x(wide_x).y(0.02..=1.0).box_width_px(wide_px).box_rows(1))
+            .on_phone(Spot::on_stage().x(x).y(top..=1.0).box_width_px(tall_px))
+            .captioned(lang.pick(en, zh))
     };
     let name = hdfs.name_node();
     let mut zones: Vec<Zone> = (0..hdfs.racks).zip(captions).map(rack).collect();
-    zones.push(Zone::new(
-        Form::Line,
-        [name],
-        Spot::new([0.0, 0.58, 0.0, 0.58], 232.0, 3),
-        Spot::new([1.0, 0.0, 1.0, 0.0], 218.0, 2),
-    ));
+    zones.push(
+        Zone::of(Form::Line, [name])
+            .on_laptop(Spot::on_stage().x(0.0).y(0.58).box_width_px(232.0).box_rows(3))
+            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(218.0).box_rows(2)),
+    );
     for (k, (y, tall_y)) in (1..=hdfs.clients).zip([(0.0, 0.16), (1.0, 0.0)]) {
-        zones.push(Zone::new(
-            Form::Line,
-            [NodeId(name.0 + k)],
-            Spot::new([0.0, y, 0.0, y], 150.0, 0),
-            Spot::new([0.0, tall_y, 0.0, tall_y], 104.0, 0),
-        ));
+        zones.push(
+            Zone::of(Form::Line, [NodeId(name.0 + k)])
+                .on_laptop(Spot::on_stage().x(0.0).y(y).box_width_px(150.0))
+                .on_phone(Spot::on_stage().x(0.0).y(tall_y).box_width_px(104.0)),
+        );
     }
     zones
 }

@@ -16,63 +16,129 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "rack-blind" "Ignores racks" "不考虑机架" [] breaks "spread" in 100, shown [] by 84;
-    "trusts-old-report" "Trusts old reports" "相信过时的报告" ["files" = 1, "report_s" = 3]
-        breaks "never-delete-last" in 100, shown [] by 6;
-    "no-stamp" "Ignores generation stamps" "不检查世代戳" ["files" = 1, "report_s" = 3]
-        breaks "reads-true" in 100, shown [] by 4;
-    "forgets-the-returned" "Revives a node without a report" "节点回归时不要求报告" ["recheck_s" = 5]
-        breaks "no-needless-copy" in 200, shown [] by 2;
-    "blames-the-next" "Blames the next node" "归咎于下游节点" [] breaks "fair-blame" in 100, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::RackBlind => {
+        id: "rack-blind",
+        label: ("Ignores racks", "不考虑机架"),
+        breaks: "spread",
+        found_within_runs: 100,
+        example_seed: 84,
+    }
+    Variant::TrustsOldReport => {
+        id: "trusts-old-report",
+        label: ("Trusts old reports", "相信过时的报告"),
+        settings: ["files" = 1, "report_s" = 3],
+        breaks: "never-delete-last",
+        found_within_runs: 100,
+        example_seed: 6,
+    }
+    Variant::NoStamp => {
+        id: "no-stamp",
+        label: ("Ignores generation stamps", "不检查世代戳"),
+        settings: ["files" = 1, "report_s" = 3],
+        breaks: "reads-true",
+        found_within_runs: 100,
+        example_seed: 4,
+    }
+    Variant::ForgetsTheReturned => {
+        id: "forgets-the-returned",
+        label: ("Revives a node without a report", "节点回归时不要求报告"),
+        settings: ["recheck_s" = 5],
+        breaks: "no-needless-copy",
+        found_within_runs: 200,
+        example_seed: 2,
+    }
+    Variant::BlamesTheNext => {
+        id: "blames-the-next",
+        label: ("Blames the next node", "归咎于下游节点"),
+        breaks: "fair-blame",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
 }
 
 built! {
-    "place" in ["racks" = 2, "files" = 1, "packets" = 1] {
-        Needed "racks" Variant::RackBlind;
-        Wrong "apart" Variant::OnePerRack;
-        Idle "dead" Variant::SkipsDead;
-        Needed "trim" Variant::TrimsAnyRack;
+    rule "place", search_settings: ["racks" = 2, "files" = 1, "packets" = 1] {
+        line "racks" => { role: Needed, if_left_out: Variant::RackBlind }
+        line "apart" => { role: Wrong, if_included: Variant::OnePerRack }
+        line "dead" => { role: Idle, if_included: Variant::SkipsDead }
+        line "trim" => { role: Needed, if_left_out: Variant::TrimsAnyRack }
     }
-    "report" in ["racks" = 2, "per_rack" = 2, "files" = 3, "packets" = 2, "report_s" = 10, "recheck_s" = 5] {
-        Needed "stamp" Variant::NoStamp;
-        Idle "sender" Variant::SenderChecked;
-        Needed "current" Variant::TrustsOldReport;
-        Wrong "pipeline" Variant::OnlyPipeline;
-        Needed "returned" Variant::ForgetsTheReturned;
+    rule "report", search_settings: ["racks" = 2, "per_rack" = 2, "files" = 3, "packets" = 2, "report_s" = 10, "recheck_s" = 5] {
+        line "stamp" => { role: Needed, if_left_out: Variant::NoStamp }
+        line "sender" => { role: Idle, if_included: Variant::SenderChecked }
+        line "current" => { role: Needed, if_left_out: Variant::TrustsOldReport }
+        line "pipeline" => { role: Wrong, if_included: Variant::OnlyPipeline }
+        line "returned" => { role: Needed, if_left_out: Variant::ForgetsTheReturned }
     }
-    "sync" in ["racks" = 2, "per_rack" = 2, "files" = 0, "lease_s" = 5, "packets" = 8, "safe_mode" = "off"] {
-        Needed "members" Variant::AsksEverybody;
-        Wrong "last" Variant::DropsLast;
-        Needed "least" Variant::Longest;
-        Idle "cap" Variant::Capped;
+    rule "sync", search_settings: ["racks" = 2, "per_rack" = 2, "files" = 0, "lease_s" = 5, "packets" = 8, "safe_mode" = "off"] {
+        line "members" => { role: Needed, if_left_out: Variant::AsksEverybody }
+        line "last" => { role: Wrong, if_included: Variant::DropsLast }
+        line "least" => { role: Needed, if_left_out: Variant::Longest }
+        line "cap" => { role: Idle, if_included: Variant::Capped }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 19] = [
-    param!("racks", 2..=4, 3, "Racks", "机架数", "The nodes of a rack can fail together.", "同一机架的节点可能同时故障。"),
-    param!("per_rack", 2..=4, 3, "Data nodes per rack", "每个机架的数据节点数", "They store the replicas.", "数据节点保存副本。"),
-    param!("variant", variants VARIANTS, "Leaves out one rule, so that you can see its purpose.", "去掉一条规则，看看它为何存在。"),
-    param!("replication", 1..=4, 3, "Replication factor", "副本系数", "The number of replicas of a new file.", "新文件的副本数。"),
-    param!("files", 0..=24, 8, "Files at the start", "初始文件数", "The cluster holds up to 26 files.", "集群最多保存 26 个文件。"),
-    param!("packets", 1..=8, 4, "Packets per block", "每块的数据包数", "Each file has one block.", "每个文件只有一个数据块。"),
-    param!("clients", 1..=2, 2, "Clients", "客户端数", "Each sends one request at a time.", "每个客户端一次只发一个请求。"),
-    param!("scale", one of [1, 10, 100], 100, "Time scale", "时间倍率",
-        "Seconds of cluster time per second on the timeline.", "运行一秒相当于多少秒集群时间。"),
-    param!("recheck_s", 5..=300 "s", 300, "Check for dead nodes every", "死亡节点检查间隔", "In cluster time.", "按集群时间计。"),
-    param!("report_s", 3..=21_600 "s", 300, "Full block report every", "完整块报告间隔", "In cluster time.", "按集群时间计。"),
-    param!("lease_s", 5..=3_600 "s", 60, "A writer's lease lasts", "写入租约时长", "In cluster time.", "按集群时间计。"),
-    param!("safe_mode", flag, 1, "Safe mode", "安全模式", "The name node waits for reports after it starts.", "名称节点启动后先等待块报告。"),
-    param!("latency_ms", 1..=6 "ms", 2, "Message delay, mean", "消息平均延迟", "On the timeline.", "按时间轴上的时间计。"),
-    param!("copy_s", 1..=20 "s", 1, "Copying a block takes", "数据块复制耗时", "In cluster time.", "按集群时间计。"),
-    param!("capacity", 1..=26, 26, "Replicas per node", "每个节点的副本容量", "A full node gets no new replicas.", "已满的节点不再接收新副本。"),
-    param!("decommissioned", 0..=2, 0, "Decommissioned nodes", "退役节点数", "They hand their blocks over to other nodes.", "它们把数据块移交给其他节点。"),
+    param!("racks", 2..=4, default: 3,
+        label: ("Racks", "机架数"),
+        help: ("The nodes of a rack can fail together.", "同一机架的节点可能同时故障。")),
+    param!("per_rack", 2..=4, default: 3,
+        label: ("Data nodes per rack", "每个机架的数据节点数"),
+        help: ("They store the replicas.", "数据节点保存副本。")),
+    param!("variant", variants VARIANTS,
+        help: ("Leaves out one rule, so that you can see its purpose.", "去掉一条规则，看看它为何存在。")),
+    param!("replication", 1..=4, default: 3,
+        label: ("Replication factor", "副本系数"),
+        help: ("The number of replicas of a new file.", "新文件的副本数。")),
+    param!("files", 0..=24, default: 8,
+        label: ("Files at the start", "初始文件数"),
+        help: ("The cluster holds up to 26 files.", "集群最多保存 26 个文件。")),
+    param!("packets", 1..=8, default: 4,
+        label: ("Packets per block", "每块的数据包数"),
+        help: ("Each file has one block.", "每个文件只有一个数据块。")),
+    param!("clients", 1..=2, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("Each sends one request at a time.", "每个客户端一次只发一个请求。")),
+    param!("scale", one of [1, 10, 100], default: 100,
+        label: ("Time scale", "时间倍率"),
+        help: ("Seconds of cluster time per second on the timeline.", "运行一秒相当于多少秒集群时间。")),
+    param!("recheck_s", 5..=300 "s", default: 300,
+        label: ("Check for dead nodes every", "死亡节点检查间隔"),
+        help: ("In cluster time.", "按集群时间计。")),
+    param!("report_s", 3..=21_600 "s", default: 300,
+        label: ("Full block report every", "完整块报告间隔"),
+        help: ("In cluster time.", "按集群时间计。")),
+    param!("lease_s", 5..=3_600 "s", default: 60,
+        label: ("A writer's lease lasts", "写入租约时长"),
+        help: ("In cluster time.", "按集群时间计。")),
+    param!("safe_mode", flag, default: 1,
+        label: ("Safe mode", "安全模式"),
+        help: ("The name node waits for reports after it starts.", "名称节点启动后先等待块报告。")),
+    param!("latency_ms", 1..=6 "ms", default: 2,
+        label: ("Message delay, mean", "消息平均延迟"),
+        help: ("On the timeline.", "按时间轴上的时间计。")),
+    param!("copy_s", 1..=20 "s", default: 1,
+        label: ("Copying a block takes", "数据块复制耗时"),
+        help: ("In cluster time.", "按集群时间计。")),
+    param!("capacity", 1..=26, default: 26,
+        label: ("Replicas per node", "每个节点的副本容量"),
+        help: ("A full node gets no new replicas.", "已满的节点不再接收新副本。")),
+    param!("decommissioned", 0..=2, default: 0,
+        label: ("Decommissioned nodes", "退役节点数"),
+        help: ("They hand their blocks over to other nodes.", "它们把数据块移交给其他节点。")),
     param!("rule", built of RULES),
-    param!(edition "Edition 1 counts dead racks too, and ignores the rack of a copy's source.",
-        "第 1 版把已死亡的机架也计算在内，且不考虑复制源所在的机架。"),
-    param!("story", among ["write" "Writing a file" "写入文件", "heal" "Losing a node" "失去节点之后"], "write", "Story", "故事",
-        "Chooses the cards and the questions. The cluster is the same.", "只决定卡片和问题，集群不变。"),
+    param!(edition,
+        help: (
+            "Edition 1 counts dead racks too, and ignores the rack of a copy's source.",
+            "第 1 版把已死亡的机架也计算在内，且不考虑复制源所在的机架。",
+        )),
+    param!("story",
+        among ["write" => ("Writing a file", "写入文件"), "heal" => ("Losing a node", "失去节点之后")],
+        default: "write",
+        label: ("Story", "故事"),
+        help: ("Chooses the cards and the questions. The cluster is the same.", "只决定卡片和问题，集群不变。")),
 ];
 
 /// One second of cluster time.
@@ -133,7 +199,7 @@ impl Lesson for This {
         for file in 0..count("files") {
             hdfs.preload(NodeId(file % hdfs.name_node().0), &mut random);
         }
-        hdfs.variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        hdfs.variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         if params.is_first_edition(&PARAMS) {
             hdfs.variants = hdfs.variants.and(Variant::FirstEdition.into());
         }

@@ -58,13 +58,13 @@ fn once_any(nodes: Nodes) -> Option<Subject> {
 }
 
 fn at_end(seen: &Seen<'_, Hdfs>, nodes: Nodes) -> Option<Subject> {
-    seen.at_end(Subject::Nodes(nodes.collect()))
+    seen.once_card_reached(Subject::Nodes(nodes.collect()))
 }
 
 /// A fact of the name node. The data nodes that it is about stay bright.
 fn known(seen: &Seen<'_, Hdfs>, fact: &'static str, about: Nodes) -> Option<Subject> {
     let name = seen.world.protocol().name_node();
-    seen.at_end(Subject::Facts([name].into_iter().chain(about).collect(), fact))
+    seen.once_card_reached(Subject::Facts([name].into_iter().chain(about).collect(), fact))
 }
 
 fn count(seen: &Seen<'_, Hdfs>) -> Option<Subject> {

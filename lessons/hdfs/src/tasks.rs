@@ -11,19 +11,19 @@ use kit::{Memory, answers, checklist, hears, mistake, noted, notes, task, when, 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Hdfs>> {
     vec![
-        task!("unreadable", ["variant" = "none", "replication" = 3], |world, step| {
+        task!("unreadable", settings: ["variant" = "none", "replication" = 3], |world, step| {
             fallen(world).size() == 3
                 => ("exactly 3 data nodes are down: {} now", "恰好 3 个数据节点宕机：目前 {} 个", fallen(world).size());
             is_file_down(world) => ("they are the holders of one file", "它们正是某个文件的全部持有者");
             reply(step) == Some(Reply::Unreadable) => ("a read then fails", "随后一次读取失败");
         }),
-        task!("old-stamp", ["variant" = "none"], |_, step| {
+        task!("old-stamp", settings: ["variant" = "none"], |_, step| {
             milestone once noted(step, |_, note| matches!(note, Note::Restamped(..) | Note::Expired(_)))
                 => ("a file gets a new stamp during its write", "文件在写入途中得到新的世代戳");
             noted(step, |_, note| matches!(note, Note::Outdated(..)))
                 => ("NN hears of a replica with the old stamp, and discards it", "NN 得知有副本仍带着旧世代戳，并废弃它");
         }),
-        task!("false-death", ["variant" = "none"], |world, _, it: FalseDeaths| {
+        task!("false-death", settings: ["variant" = "none"], |world, _, it: FalseDeaths| {
             milestone it.nodes.size() > 0, due false_death_at(world) => (
                 "no data node is down, yet NN declares one dead: that takes up to {} s of cluster time",
                 "没有数据节点宕机，NN 却判定其中一个死亡：这最多需要 {} 秒的集群时间", silence_s(world)
@@ -31,45 +31,45 @@ pub fn tasks() -> Vec<Task<Hdfs>> {
             milestone it.has_copied => ("one of its blocks is copied", "它的一个数据块被复制");
             it.has_trimmed => ("the node is back, and NN discards an excess replica", "该节点回归，NN 废弃多余的副本");
         }),
-        task!("stuck-safe", ["variant" = "none", "files" = 24, "racks" = 3, "per_rack" = 3, "scale" = 100], |world, _| {
+        task!("stuck-safe", settings: ["variant" = "none", "files" = 24, "racks" = 3, "per_rack" = 3, "scale" = 100], |world, _| {
             name_node(world).is_some_and(|name| name.safe_mode && !name.threshold_reached)
                 => ("NN is in safe mode, and at least two blocks are unreported", "NN 处于安全模式，且至少两个数据块无人报告");
             reported(world) >= 7
                 => ("at least 7 data nodes have reported: {} now", "至少 7 个数据节点已报告：目前 {} 个", reported(world));
             lasts Micros::from_ms(1_200);
         }),
-        task!("lease", ["variant" = "none"], |_, step| {
+        task!("lease", settings: ["variant" = "none"], |_, step| {
             milestone once noted(step, |_, note| matches!(note, Note::Expired(_)))
                 => ("the lease on an unfinished file ends", "一个未写完的文件的租约到期");
             noted(step, |_, note| matches!(note, Note::Truncated(_, _, 1..)))
                 => ("a data node recovers at least one packet of it", "数据节点恢复出它的至少一个数据包");
         }),
-        task!("break-racks", ["variant" = "rack-blind"], breaks "spread"),
-        task!("break-report", ["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10], breaks "never-delete-last"),
-        task!("break-stamp", ["variant" = "no-stamp", "racks" = 2, "per_rack" = 2, "files" = 0], breaks "reads-true"),
-        task!("break-returned", ["variant" = "forgets-the-returned", "recheck_s" = 5], breaks "no-needless-copy"),
-        task!("break-blame", ["variant" = "blames-the-next"], breaks "fair-blame"),
-        task!("build-place", ["rule" = "place", "variant" = "none"], closed()),
-        task!("build-report", ["rule" = "report", "variant" = "none"], closed()),
-        task!("build-sync", ["rule" = "sync", "variant" = "none"], closed()),
+        task!("break-racks", settings: ["variant" = "rack-blind"], breaks "spread"),
+        task!("break-report", settings: ["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10], breaks "never-delete-last"),
+        task!("break-stamp", settings: ["variant" = "no-stamp", "racks" = 2, "per_rack" = 2, "files" = 0], breaks "reads-true"),
+        task!("break-returned", settings: ["variant" = "forgets-the-returned", "recheck_s" = 5], breaks "no-needless-copy"),
+        task!("break-blame", settings: ["variant" = "blames-the-next"], breaks "fair-blame"),
+        task!("build-place", settings: ["rule" = "place", "variant" = "none"], closed()),
+        task!("build-report", settings: ["rule" = "report", "variant" = "none"], closed()),
+        task!("build-sync", settings: ["rule" = "sync", "variant" = "none"], closed()),
     ]
 }
 
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Hdfs>> {
     vec![
-        mistake!("through-name-node", "no-name-node", [], |world, step| {
+        mistake!("through-name-node", script: "no-name-node", settings: [], |world, step| {
             name_node(world).is_none() && noted(step, |_, note| matches!(note, Note::Acked(_, 4)))
         }),
-        mistake!("dead-at-630", "rack", [], when_lasting::<Hdfs>(Micros::from_s(8), is_crash_unnoticed)),
-        mistake!("three-racks", "build-place", [], |world, step| {
+        mistake!("dead-at-630", script: "rack", settings: [], when_lasting::<Hdfs>(Micros::from_s(8), is_crash_unnoticed)),
+        mistake!("three-racks", script: "build-place", settings: [], |world, step| {
             written_thrice(step).is_some_and(|block| world.protocol().racks_of(holders(world, block)) == 2)
         }),
-        mistake!("three-at-close", "old-stamp", [], |_, step| matches!(reply(step), Some(Reply::Written(_, 2)))),
-        mistake!("safe-mode", "restart", ["safe_mode" = "off"], when::<Hdfs>(copies_intact_block)),
-        mistake!("backup", "remove", [], |world, _| file(world, 0).is_some_and(|it| it.wanted == 0) && holders(world, 0).size() == 0),
-        mistake!("harmonic", "build-place", [], |world, step| written_thrice(step).is_some_and(|it| available(world, it).size() == 3)),
-        mistake!("first-node", "unreadable.tempting", [], when::<Hdfs>(reads_last_replica)),
+        mistake!("three-at-close", script: "old-stamp", settings: [], |_, step| matches!(reply(step), Some(Reply::Written(_, 2)))),
+        mistake!("safe-mode", script: "restart", settings: ["safe_mode" = "off"], when::<Hdfs>(copies_intact_block)),
+        mistake!("backup", script: "remove", settings: [], |world, _| file(world, 0).is_some_and(|it| it.wanted == 0) && holders(world, 0).size() == 0),
+        mistake!("harmonic", script: "build-place", settings: [], |world, step| written_thrice(step).is_some_and(|it| available(world, it).size() == 3)),
+        mistake!("first-node", script: "unreadable.tempting", settings: [], when::<Hdfs>(reads_last_replica)),
     ]
 }
 

@@ -27,57 +27,149 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     let (file, name) = (|block: &u16| (file_words(*block, lang), DATA), |block: &u16| letter(*block));
     kit::messages! { wanted, match message {
-        Register(_) => Control Asks "G" "on_register" ("register", "注册"), ("request to register", "请求注册");
-        Registered(_, number) => Control Answers "G" "at_data_node" ("registered", "已注册"), ("registration {number}", "注册号 {number}");
-        Reregister(_) => Control Asks "!" "at_data_node" ("register again", "请重新注册");
-        Heartbeat(_) => Periodic Asks "H" "on_heartbeat" ("heartbeat", "心跳");
-        Orders(_, orders) if orders.is_empty() => Periodic Acks "ok" "at_data_node" ("no orders", "没有命令");
-        Orders(_, orders) => Control Asks "!" "obey" {match &orders[0] {
-            Order::Copy(block, to) => Capsule::new(say!(lang, "copy {} to D{to}", "把 {} 复制到 D{to}", name(block))),
-            Order::Delete(block) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
-            Order::Recover(block, ..) => Capsule::new(lang.pick("recover", "恢复")).with_chip(file(block)),
-        }}, {strung(orders.iter().map(|it| order(*it, lang)), "; ")};
-        ReportNow => Control Asks "!" "at_data_node" ("report now", "请立即报告"), ("send a block report", "请发送块报告");
-        Report(_, None, _) => Control Answers "B" "on_report" ("block report", "块报告"), ("full block report", "完整块报告");
-        Report(_, Some(block), _) => Control Answers "I" "on_report" ("report", "报告") + {file(block)},
-            ("report on file {}", "文件 {} 的增量报告", name(block));
-        Call(_, Begin(request)) => Client Asks "A" "on_call" {match request {
-            Request::Put => Capsule::new(lang.pick("new file: where?", "新文件写到哪？")),
-            Request::Get(_) => Capsule::new(lang.pick("where to read?", "到哪里读？")),
-            Request::SetRep(block, 0) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
-            Request::SetRep(block, _) => Capsule::new(lang.pick("set replicas", "设置副本数")).with_chip(file(block)),
-        }}, {HdfsLesson::request(request, lang)};
-        Call(_, NewStamp(block, _)) => Client Asks "S" "on_call" ("new stamp?", "申请世代戳"),
-            ("new stamp for file {}", "为文件 {} 申请新的世代戳", name(block));
-        Call(_, Renew(_)) => Client Asks "L" "on_call" ("renew lease", "续租"), ("renew the lease", "续租");
-        Call(_, Complete(block)) => Client Asks "F" "on_call" ("close", "关闭") + {file(block)}, ("close file {}", "关闭文件 {}", name(block));
-        Located(_, block, stamp, nodes) => Client Answers "a" "at_client" {match stamp {
-            1 => Capsule::new(say!(lang, "use {}", "使用 {}", names(Nodes::of(nodes)))),
-            _ => Capsule::new(lang.pick("use", "使用")).carrying(stamp_words(*stamp, lang), STAMP),
-        }}, ("file {}: use {}", "文件 {}：请找 {}", name(block), names(Nodes::of(nodes)));
-        Answer(_, reply) => Client Answers "a" "at_client" {match reply {
-            Reply::Written(_, count) => say!(lang, "closed: {count} replicas", "已关闭：{count} 个副本"),
-            Reply::Done => say!(lang, "done", "已完成"),
-            _ => say!(lang, "refused", "被拒绝"),
-        }}, {HdfsLesson::reply(reply, lang)};
-        Write(packet, true) => Data Asks "W" "on_packet" ("damaged packet {}", "损坏的数据包 {}", packet.number), ("damaged data", "损坏的数据");
-        Write(packet, _) => Data Asks "W" "on_packet" ("packet {}", "数据包 {}", packet.number),
-            ("packet {1} of file {0}", "文件 {0} 的数据包 {1}", name(&packet.block), packet.number);
-        Ack(packet, Nodes(0), _) => Data Answers "K" "acknowledge" ("ack {}", "确认 {}", packet.number),
-            ("packet {} is stored", "数据包 {} 已保存", packet.number);
-        Ack(_, failed, _) => Control Answers "E" "acknowledge" ("{} failed", "{} 故障", names(*failed)), ("error at {}", "{} 出错", names(*failed));
-        Read(block, _) => Client Asks "R" "at_data_node" ("read", "读取") + {file(block)}, ("read file {}", "读取文件 {}", name(block));
-        Data(block, _, true) => Data Asks "M" "at_data_node" ("damaged", "已损坏") + {file(block)}, ("damaged data", "损坏的数据");
-        Data(block, replica, _) => Data Asks "M" "at_data_node" {String::new()} + {file(block)},
-            {HdfsLesson::reply(&Reply::Read(*block, replica.len), lang)};
-        BadBlock(block, id) => Control Asks "b" "on_bad_block" ("damaged", "已损坏") + {file(block)},
-            ("file {0} from D{1} is damaged", "来自 D{1} 的文件 {0} 已损坏", name(block), id);
-        InitRecovery(block, stamp) => Vote Asks "N" "on_recovery" ("how long?", "有多长？") + {file(block)},
-            {order(Order::Recover(*block, *stamp, Nodes(0)), lang)};
-        Found(block, replica) => Vote Answers "N" "on_recovery" ("length {}", "长度 {}", replica.len),
-            {HdfsLesson::reply(&Reply::Read(*block, replica.len), lang)};
-        Truncate(block, _, len) => Vote Asks "T" "on_recovery" ("cut to {len}", "截断到 {len}"),
-            ("cut file {} to length {len}", "把文件 {} 截断到长度 {len}", name(block));
+        Register(_) => {
+            kind: Control, exchange: Asks, letters: "G", handler: "on_register",
+            label: ("register", "注册"),
+            description: ("request to register", "请求注册"),
+        }
+        Registered(_, number) => {
+            kind: Control, exchange: Answers, letters: "G", handler: "at_data_node",
+            label: ("registered", "已注册"),
+            description: ("registration {number}", "注册号 {number}"),
+        }
+        Reregister(_) => {
+            kind: Control, exchange: Asks, letters: "!", handler: "at_data_node",
+            label: ("register again", "请重新注册"),
+        }
+        Heartbeat(_) => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_heartbeat",
+            label: ("heartbeat", "心跳"),
+        }
+        Orders(_, orders) if orders.is_empty() => {
+            kind: Periodic, exchange: Acks, letters: "ok", handler: "at_data_node",
+            label: ("no orders", "没有命令"),
+        }
+        Orders(_, orders) => {
+            kind: Control, exchange: Asks, letters: "!", handler: "obey",
+            label: {match &orders[0] {
+                Order::Copy(block, to) => Capsule::new(say!(lang, "copy {} to D{to}", "把 {} 复制到 D{to}", name(block))),
+                Order::Delete(block) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
+                Order::Recover(block, ..) => Capsule::new(lang.pick("recover", "恢复")).with_chip(file(block)),
+            }},
+            description: {strung(orders.iter().map(|it| order(*it, lang)), "; ")},
+        }
+        ReportNow => {
+            kind: Control, exchange: Asks, letters: "!", handler: "at_data_node",
+            label: ("report now", "请立即报告"),
+            description: ("send a block report", "请发送块报告"),
+        }
+        Report(_, None, _) => {
+            kind: Control, exchange: Answers, letters: "B", handler: "on_report",
+            label: ("block report", "块报告"),
+            description: ("full block report", "完整块报告"),
+        }
+        Report(_, Some(block), _) => {
+            kind: Control, exchange: Answers, letters: "I", handler: "on_report",
+            label: ("report", "报告"), badge: file(block),
+            description: ("report on file {}", "文件 {} 的增量报告", name(block)),
+        }
+        Call(_, Begin(request)) => {
+            kind: Client, exchange: Asks, letters: "A", handler: "on_call",
+            label: {match request {
+                Request::Put => Capsule::new(lang.pick("new file: where?", "新文件写到哪？")),
+                Request::Get(_) => Capsule::new(lang.pick("where to read?", "到哪里读？")),
+                Request::SetRep(block, 0) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
+                Request::SetRep(block, _) => Capsule::new(lang.pick("set replicas", "设置副本数")).with_chip(file(block)),
+            }},
+            description: {HdfsLesson::request(request, lang)},
+        }
+        Call(_, NewStamp(block, _)) => {
+            kind: Client, exchange: Asks, letters: "S", handler: "on_call",
+            label: ("new stamp?", "申请世代戳"),
+            description: ("new stamp for file {}", "为文件 {} 申请新的世代戳", name(block)),
+        }
+        Call(_, Renew(_)) => {
+            kind: Client, exchange: Asks, letters: "L", handler: "on_call",
+            label: ("renew lease", "续租"),
+            description: ("renew the lease", "续租"),
+        }
+        Call(_, Complete(block)) => {
+            kind: Client, exchange: Asks, letters: "F", handler: "on_call",
+            label: ("close", "关闭"), badge: file(block),
+            description: ("close file {}", "关闭文件 {}", name(block)),
+        }
+        Located(_, block, stamp, nodes) => {
+            kind: Client, exchange: Answers, letters: "a", handler: "at_client",
+            label: {match stamp {
+                1 => Capsule::new(say!(lang, "use {}", "使用 {}", names(Nodes::of(nodes)))),
+                _ => Capsule::new(lang.pick("use", "使用")).carrying(stamp_words(*stamp, lang), STAMP),
+            }},
+            description: ("file {}: use {}", "文件 {}：请找 {}", name(block), names(Nodes::of(nodes))),
+        }
+        Answer(_, reply) => {
+            kind: Client, exchange: Answers, letters: "a", handler: "at_client",
+            label: {match reply {
+                Reply::Written(_, count) => say!(lang, "closed: {count} replicas", "已关闭：{count} 个副本"),
+                Reply::Done => say!(lang, "done", "已完成"),
+                _ => say!(lang, "refused", "被拒绝"),
+            }},
+            description: {HdfsLesson::reply(reply, lang)},
+        }
+        Write(packet, true) => {
+            kind: Data, exchange: Asks, letters: "W", handler: "on_packet",
+            label: ("damaged packet {}", "损坏的数据包 {}", packet.number),
+            description: ("damaged data", "损坏的数据"),
+        }
+        Write(packet, _) => {
+            kind: Data, exchange: Asks, letters: "W", handler: "on_packet",
+            label: ("packet {}", "数据包 {}", packet.number),
+            description: ("packet {1} of file {0}", "文件 {0} 的数据包 {1}", name(&packet.block), packet.number),
+        }
+        Ack(packet, Nodes(0), _) => {
+            kind: Data, exchange: Answers, letters: "K", handler: "acknowledge",
+            label: ("ack {}", "确认 {}", packet.number),
+            description: ("packet {} is stored", "数据包 {} 已保存", packet.number),
+        }
+        Ack(_, failed, _) => {
+            kind: Control, exchange: Answers, letters: "E", handler: "acknowledge",
+            label: ("{} failed", "{} 故障", names(*failed)),
+            description: ("error at {}", "{} 出错", names(*failed)),
+        }
+        Read(block, _) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "at_data_node",
+            label: ("read", "读取"), badge: file(block),
+            description: ("read file {}", "读取文件 {}", name(block)),
+        }
+        Data(block, _, true) => {
+            kind: Data, exchange: Asks, letters: "M", handler: "at_data_node",
+            label: ("damaged", "已损坏"), badge: file(block),
+            description: ("damaged data", "损坏的数据"),
+        }
+        Data(block, replica, _) => {
+            kind: Data, exchange: Asks, letters: "M", handler: "at_data_node",
+            label: {String::new()}, badge: file(block),
+            description: {HdfsLesson::reply(&Reply::Read(*block, replica.len), lang)},
+        }
+        BadBlock(block, id) => {
+            kind: Control, exchange: Asks, letters: "b", handler: "on_bad_block",
+            label: ("damaged", "已损坏"), badge: file(block),
+            description: ("file {0} from D{1} is damaged", "来自 D{1} 的文件 {0} 已损坏", name(block), id),
+        }
+        InitRecovery(block, stamp) => {
+            kind: Vote, exchange: Asks, letters: "N", handler: "on_recovery",
+            label: ("how long?", "有多长？"), badge: file(block),
+            description: {order(Order::Recover(*block, *stamp, Nodes(0)), lang)},
+        }
+        Found(block, replica) => {
+            kind: Vote, exchange: Answers, letters: "N", handler: "on_recovery",
+            label: ("length {}", "长度 {}", replica.len),
+            description: {HdfsLesson::reply(&Reply::Read(*block, replica.len), lang)},
+        }
+        Truncate(block, _, len) => {
+            kind: Vote, exchange: Asks, letters: "T", handler: "on_recovery",
+            label: ("cut to {len}", "截断到 {len}"),
+            description: ("cut file {} to length {len}", "把文件 {} 截断到长度 {len}", name(block)),
+        }
     }}
 }
 
@@ -85,39 +177,136 @@ pub fn note(note: &Note, world: Option<&Cluster>, lang: Lang) -> NoteRow {
     use Note::*;
     let (name, last) = (|block: &u16| letter(*block), world.map_or(0, |world| world.protocol().packets));
     kit::notes! { world, lang, match note {
-        LeftSafeMode => Major ("leaves safe mode and allows writes", "退出安全模式，允许写入"), mark Role;
-        Placed(block, nodes) => Minor ("chooses {1} to store file {0}", "选择 {1} 来保存文件 {0}", name(block), names(*nodes)),
-            moment "nodes chosen" "选定节点";
-        Acked(block, count) if *count == last => Minor ("learns that all of file {} is stored", "得知文件 {} 已全部保存", name(block)), ends state;
-        Acked(block, count) => Detail ("learns that packet {count} of file {} is stored", "得知文件 {} 的数据包 {count} 已保存", name(block)),
-            begins ("writes file {}", "写入文件 {}", name(block)) {DATA};
-        Dropped(nodes, true) => Major ("drops {} from its write because of a damaged packet", "因数据包损坏而把 {} 移出写入流水线", names(*nodes)),
-            moment "node dropped" "移出节点", ends state;
-        Dropped(nodes, _) => Major ("drops {} from its write for lack of an acknowledgement", "因得不到确认而把 {} 移出写入流水线", names(*nodes)),
-            moment "node dropped" "移出节点", ends state;
-        Skipped(id) => Major ("gives up on reading from D{id}", "放弃从 D{id} 读取");
-        Restamped(block, stamp) => Minor
-            ("gives file {} stamp {stamp}, to tell new replicas from old ones", "把文件 {} 的世代戳改为 {stamp}，以区分新旧副本", name(block)),
-            mark Role, moment "new stamp" "新世代戳";
-        Expired(block) => Major ("ends the lease on unfinished file {} and orders its recovery", "收回未写完的文件 {} 的租约，下令恢复它", name(block)),
-            mark Role, begins ("recovers file {}", "恢复文件 {}", name(block)) {Tint(7)};
-        Truncated(block, _, len) => Minor ("finishes its replica of file {} at length {len}", "把自己的文件 {} 副本定为长度 {len}", name(block));
-        Closed(block, len) => Major ("closes file {} at length {len}", "关闭长度为 {len} 的文件 {}", name(block)),
-            mark Commit, moment "closed" "关闭", ends state;
-        Stale(id) => Major ("misses D{id}'s heartbeats, marks it stale and gives it no new data", "收不到 D{id} 的心跳，把它标记为失联，不再给它新数据"),
-            mark Role, moment "stale" "失联";
-        Dead(id) => Major ("declares D{id} dead and stops counting its replicas", "判定 D{id} 死亡，不再计入它的副本"), mark Role, moment "dead" "死亡";
-        Copying(block, id) => Minor ("orders a copy of file {} to D{id}", "下令把文件 {} 复制到 D{id}", name(block)),
-            begins ("awaits a copy", "等待复制") {Tint(3)};
-        Copied(block, id) => Minor ("counts a new replica of file {} on D{id}", "计入文件 {} 在 D{id} 上的新副本", name(block)),
-            mark Commit, moment "copied" "已复制", ends state;
-        Outdated(block, id) => Major ("tells D{id} to delete its outdated replica of file {}", "命令 D{id} 删除文件 {} 的过时副本", name(block)),
-            moment "outdated" "已过时";
-        Excess(block, id) => Minor ("tells D{id} to delete an excess replica of file {}", "命令 D{id} 删除文件 {} 的多余副本", name(block)),
-            moment "excess" "多余", ends state;
-        Bad(block, id) => Major ("tells D{id} to delete file {}, which it sent damaged", "命令 D{id} 删除它发送时损坏的文件 {}", name(block));
-        Unknown(block, id) => Major ("has no record of file {} and tells D{id} to delete it", "没有文件 {} 的记录，命令 D{id} 删除它", name(block));
-        Deleted(block, _) => Minor ("deletes its replica of file {}", "删除自己的文件 {} 副本", name(block)), mark Commit;
+        LeftSafeMode => {
+            rank: Major, text: ("leaves safe mode and allows writes", "退出安全模式，允许写入"),
+            timeline_mark: Role,
+        }
+        Placed(block, nodes) => {
+            rank: Minor, text: ("chooses {1} to store file {0}", "选择 {1} 来保存文件 {0}", name(block), names(*nodes)),
+            history_label: ("nodes chosen", "选定节点"),
+        }
+        Acked(block, count) if *count == last => {
+            rank: Minor, text: ("learns that all of file {} is stored", "得知文件 {} 已全部保存", name(block)),
+            ends_state: true,
+        }
+        Acked(block, count) => {
+            rank: Detail,
+            text: (
+                "learns that packet {count} of file {} is stored",
+                "得知文件 {} 的数据包 {count} 已保存",
+                name(block),
+            ),
+            begins_state: ("writes file {}", "写入文件 {}", name(block)), tint: DATA,
+        }
+        Dropped(nodes, true) => {
+            rank: Major,
+            text: (
+                "drops {} from its write because of a damaged packet",
+                "因数据包损坏而把 {} 移出写入流水线",
+                names(*nodes),
+            ),
+            history_label: ("node dropped", "移出节点"), ends_state: true,
+        }
+        Dropped(nodes, _) => {
+            rank: Major,
+            text: (
+                "drops {} from its write for lack of an acknowledgement",
+                "因得不到确认而把 {} 移出写入流水线",
+                names(*nodes),
+            ),
+            history_label: ("node dropped", "移出节点"), ends_state: true,
+        }
+        Skipped(id) => { rank: Major, text: ("gives up on reading from D{id}", "放弃从 D{id} 读取") }
+        Restamped(block, stamp) => {
+            rank: Minor,
+            text: (
+                "gives file {} stamp {stamp}, to tell new replicas from old ones",
+                "把文件 {} 的世代戳改为 {stamp}，以区分新旧副本",
+                name(block),
+            ),
+            timeline_mark: Role, history_label: ("new stamp", "新世代戳"),
+        }
+        Expired(block) => {
+            rank: Major,
+            text: (
+                "ends the lease on unfinished file {} and orders its recovery",
+                "收回未写完的文件 {} 的租约，下令恢复它",
+                name(block),
+            ),
+            timeline_mark: Role, begins_state: ("recovers file {}", "恢复文件 {}", name(block)), tint: Tint(7),
+        }
+        Truncated(block, _, len) => {
+            rank: Minor,
+            text: (
+                "finishes its replica of file {} at length {len}",
+                "把自己的文件 {} 副本定为长度 {len}",
+                name(block),
+            ),
+        }
+        Closed(block, len) => {
+            rank: Major, text: ("closes file {} at length {len}", "关闭长度为 {len} 的文件 {}", name(block)),
+            timeline_mark: Commit, history_label: ("closed", "关闭"), ends_state: true,
+        }
+        Stale(id) => {
+            rank: Major,
+            text: (
+                "misses D{id}'s heartbeats, marks it stale and gives it no new data",
+                "收不到 D{id} 的心跳，把它标记为失联，不再给它新数据",
+            ),
+            timeline_mark: Role, history_label: ("stale", "失联"),
+        }
+        Dead(id) => {
+            rank: Major,
+            text: ("declares D{id} dead and stops counting its replicas", "判定 D{id} 死亡，不再计入它的副本"),
+            timeline_mark: Role, history_label: ("dead", "死亡"),
+        }
+        Copying(block, id) => {
+            rank: Minor, text: ("orders a copy of file {} to D{id}", "下令把文件 {} 复制到 D{id}", name(block)),
+            begins_state: ("awaits a copy", "等待复制"), tint: Tint(3),
+        }
+        Copied(block, id) => {
+            rank: Minor,
+            text: ("counts a new replica of file {} on D{id}", "计入文件 {} 在 D{id} 上的新副本", name(block)),
+            timeline_mark: Commit, history_label: ("copied", "已复制"), ends_state: true,
+        }
+        Outdated(block, id) => {
+            rank: Major,
+            text: (
+                "tells D{id} to delete its outdated replica of file {}",
+                "命令 D{id} 删除文件 {} 的过时副本",
+                name(block),
+            ),
+            history_label: ("outdated", "已过时"),
+        }
+        Excess(block, id) => {
+            rank: Minor,
+            text: (
+                "tells D{id} to delete an excess replica of file {}",
+                "命令 D{id} 删除文件 {} 的多余副本",
+                name(block),
+            ),
+            history_label: ("excess", "多余"), ends_state: true,
+        }
+        Bad(block, id) => {
+            rank: Major,
+            text: (
+                "tells D{id} to delete file {}, which it sent damaged",
+                "命令 D{id} 删除它发送时损坏的文件 {}",
+                name(block),
+            ),
+        }
+        Unknown(block, id) => {
+            rank: Major,
+            text: (
+                "has no record of file {} and tells D{id} to delete it",
+                "没有文件 {} 的记录，命令 D{id} 删除它",
+                name(block),
+            ),
+        }
+        Deleted(block, _) => {
+            rank: Minor, text: ("deletes its replica of file {}", "删除自己的文件 {} 副本", name(block)),
+            timeline_mark: Commit,
+        }
     }}
 }
 

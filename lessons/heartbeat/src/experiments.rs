@@ -73,21 +73,27 @@ fn waiting_for(missed: f64, interval: Micros) -> Heartbeat {
 
 #[rustfmt::skip]
 static INTERVAL: [Param; 1] = [
-    param!("interval_ms", 50..=1_000 "ms", 100, "Heartbeat interval", "心跳间隔",
-        "The time between two heartbeats.", "两次心跳之间的时间。"),
+    param!("interval_ms", 50..=1_000 "ms", default: 100,
+        label: ("Heartbeat interval", "心跳间隔"),
+        help: ("The time between two heartbeats.", "两次心跳之间的时间。")),
 ];
 
 #[rustfmt::skip]
-const LOST: Param = param!("loss", 5..=50 "%", 10, "Messages lost", "消息丢失率",
-    "Each message is lost with this probability.", "每条消息以这个概率丢失。");
+const LOST: Param = param!("loss", 5..=50 "%", default: 10,
+    label: ("Messages lost", "消息丢失率"),
+    help: ("Each message is lost with this probability.", "每条消息以这个概率丢失。"));
 
 static LOSS: [Param; 1] = [LOST];
 
 #[rustfmt::skip]
 static ALARM: [Param; 2] = [
     LOST,
-    param!("missed", 3..=5, 3, "Most missing heartbeats", "缺失心跳数的上限",
-        "Points that need more than 12,000 heartbeats per trial are left out.", "每次试验需要超过 12,000 次心跳的点不予测量。"),
+    param!("missed", 3..=5, default: 3,
+        label: ("Most missing heartbeats", "缺失心跳数的上限"),
+        help: (
+            "Points that need more than 12,000 heartbeats per trial are left out.",
+            "每次试验需要超过 12,000 次心跳的点不予测量。",
+        )),
 ];
 
 /// The greatest mean length of a trial on false alarms.
@@ -95,10 +101,12 @@ const HEARTBEATS_MAX: f64 = 12_000.0;
 
 #[rustfmt::skip]
 static PROMISE: [Param; 2] = [
-    param!("threshold", 3..=8, 4, "Highest threshold", "最高阈值",
-        "Higher thresholds are measured less precisely.", "阈值越高，测量的精度越低。"),
-    param!("uniform", flag, 0, "Add uniform delays", "加入均匀分布的延迟",
-        "Uniform delays have an upper bound.", "均匀分布的延迟有上界。"),
+    param!("threshold", 3..=8, default: 4,
+        label: ("Highest threshold", "最高阈值"),
+        help: ("Higher thresholds are measured less precisely.", "阈值越高，测量的精度越低。")),
+    param!("uniform", flag, default: 0,
+        label: ("Add uniform delays", "加入均匀分布的延迟"),
+        help: ("Uniform delays have an upper bound.", "均匀分布的延迟有上界。")),
 ];
 
 /// The chosen probability of loss.
@@ -172,9 +180,12 @@ static ALARM_THEORY: [Theory; 4] = [
         about: Some(0),
         value: |params, missed| Some(until_run(loss(params), missed)),
     },
-    sweep::curve(Text::new("theory, 20 % lost", "理论值，丢失 20%"), 1, 1, |_, missed| {
-        Some(until_run(0.2, missed))
-    }),
+    Theory {
+        label: Text::new("theory, 20 % lost", "理论值，丢失 20%"),
+        tint: Tint(1),
+        about: Some(1),
+        value: |_, missed| Some(until_run(0.2, missed)),
+    },
     Theory {
         label: Text::new("theory, 30 % lost", "理论值，丢失 30%"),
         tint: Tint(3),
@@ -273,7 +284,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         y: sweep::axis(Text::new("From crash to suspicion", "从崩溃到被怀疑"), "ms"),
         params: &INTERVAL,
         points: |_| (1..=10).map(f64::from).collect(),
-        series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+        series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
         trial: |params, _, missed, seed| detect_time(params, missed, seed),
         summary: Summary::Mean,
         theory: &DETECT_THEORY,
@@ -311,11 +322,11 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         points: |params| (2..=2 * params.count(&PROMISE, "threshold")).map(|halves| f64::from(halves) / 2.0).collect(),
         series: |params| {
             let mut all = vec![
-                sweep::line(Text::new("normal delays", "延迟服从正态分布"), 5),
-                sweep::line(Text::new("exponential delays", "延迟服从指数分布"), 6),
+                Series { label: Text::new("normal delays", "延迟服从正态分布"), tint: Tint(5) },
+                Series { label: Text::new("exponential delays", "延迟服从指数分布"), tint: Tint(6) },
             ];
             if params.is_on(&PROMISE, "uniform") {
-                all.push(sweep::line(Text::new("uniform delays", "延迟服从均匀分布"), 3));
+                all.push(Series { label: Text::new("uniform delays", "延迟服从均匀分布"), tint: Tint(3) });
             }
             all
         },

@@ -47,7 +47,7 @@ fn at_monitor(seen: &Seen<'_, Heartbeat>, fact: &'static str) -> Option<Subject>
 
 /// The latest message of a server that has arrived, at the card.
 fn heard(seen: &Seen<'_, Heartbeat>, id: NodeId) -> Option<Subject> {
-    seen.at_end(seen.message(|it| it.from == id && it.arrived)?)
+    seen.once_card_reached(seen.message(|it| it.from == id && it.arrived)?)
 }
 
 fn s1_crashes(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> bool {

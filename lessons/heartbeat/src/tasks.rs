@@ -20,49 +20,49 @@ const CALM_FOR: Micros = Micros::from_s(2);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Heartbeat>> {
     vec![
-        task!("one-sided", ["scheme" = "monitor", "variant" = "none"], |world, _| {
+        task!("one-sided", settings: ["scheme" = "monitor", "variant" = "none"], |world, _| {
             milestone world.protocol().server_ids().any(|id| suspicion(world, id)[1])
                 => ("a server suspects the monitor", "一台服务器怀疑监控器");
             is_one_sided(world) => ("the monitor is not down, and trusts that server", "监控器没有宕机，并且信任这台服务器");
             lasts Micros::from_s(1);
         }),
-        task!("false-alarm", ["scheme" = "monitor", "variant" = "none"], |_, step, it: FalseAlarms| {
+        task!("false-alarm", settings: ["scheme" = "monitor", "variant" = "none"], |_, step, it: FalseAlarms| {
             never touched(step, |input, _| !matches!(input, Input::Node(..)))
                 => ("no link or message has been touched", "没有动过任何链路或消息");
             milestone !it.suspects.is_empty() => ("the monitor suspects a server that has not crashed", "监控器怀疑一台没有崩溃的服务器");
             it.was_cleared => ("it trusts that server again", "它重新信任这台服务器");
         }),
-        task!("fast-clock", ["scheme" = "monitor", "variant" = "none"], |world, step| {
+        task!("fast-clock", settings: ["scheme" = "monitor", "variant" = "none"], |world, step| {
             never touched(step, |_, node| node != Some(world.protocol().monitor()))
                 => ("nothing but the monitor has been touched", "除了监控器，什么都没动过");
             trusted(world) == Some(0)
                 => ("it suspects all {} servers: now {}", "它怀疑全部 {} 台服务器：现为 {} 台", world.protocol().servers, suspected(world));
         }),
-        task!("stopped-alive", ["scheme" = "monitor", "variant" = "none", "act" = "on"], |_, step| {
+        task!("stopped-alive", settings: ["scheme" = "monitor", "variant" = "none", "act" = "on"], |_, step| {
             milestone once orders_a_stop(step)
                 => ("the monitor orders a stop, which it does only while it trusts most servers", "监控器下令停止；它只在信任多数服务器时才下令");
             noted(step, |_, note| matches!(note, Note::StoppedAsTold)) => ("the order reaches the running server", "命令到达仍在运行的服务器");
         }),
-        task!("patience", ["scheme" = "monitor", "mode" = "phi", "variant" = "none", "threshold" = 8], |world, step| {
+        task!("patience", settings: ["scheme" = "monitor", "mode" = "phi", "variant" = "none", "threshold" = 8], |world, step| {
             is_well(world, world.protocol().monitor()) => ("the monitor runs, and is not slowed down", "监控器正在运行，且没有被减速");
             milestone longest_allowance(world).is_some_and(|(ms, _)| ms * 1_000 >= PATIENT_US) => (|lang| allowance_words(world, lang));
             begins_to_suspect(world, step, is_long_gone) => ("that server then crashes, and is suspected", "这台服务器随后崩溃，并被怀疑");
         }),
-        task!("clear-your-name", ["scheme" = "swim", "variant" = "none", "suspicion" = 5], |world, step| {
+        task!("clear-your-name", settings: ["scheme" = "swim", "variant" = "none", "suspicion" = 5], |world, step| {
             never listed(step, Status::Faulty).is_some() => ("no member has been declared faulty", "没有成员被判定为故障");
             lists_are_correct(world) => ("every list is correct", "所有名单都正确");
             once noted(step, |_, note| matches!(note, Note::Refuted { .. }))
                 => ("a suspected member hears of it, and objects", "被怀疑的成员得知此事并反驳");
         }),
-        task!("break-pause", ["scheme" = "monitor", "variant" = "blames-own-pause"], breaks "calm"),
-        task!("break-doubt", ["scheme" = "monitor", "variant" = "acts-in-doubt", "act" = "on"], breaks "no-order-in-doubt"),
-        task!("break-outage", ["scheme" = "monitor", "mode" = "phi", "variant" = "outages-count", "threshold" = 8], breaks "in-time"),
-        task!("build-suspect", ["scheme" = "monitor", "rule" = "suspect", "mode" = "fixed", "variant" = "none", "nodes" = 3], crash_noticed()),
-        task!("build-order", ["scheme" = "monitor", "rule" = "order", "mode" = "fixed", "variant" = "none", "act" = "on", "nodes" = 3], |_, step| {
+        task!("break-pause", settings: ["scheme" = "monitor", "variant" = "blames-own-pause"], breaks "calm"),
+        task!("break-doubt", settings: ["scheme" = "monitor", "variant" = "acts-in-doubt", "act" = "on"], breaks "no-order-in-doubt"),
+        task!("break-outage", settings: ["scheme" = "monitor", "mode" = "phi", "variant" = "outages-count", "threshold" = 8], breaks "in-time"),
+        task!("build-suspect", settings: ["scheme" = "monitor", "rule" = "suspect", "mode" = "fixed", "variant" = "none", "nodes" = 3], crash_noticed()),
+        task!("build-order", settings: ["scheme" = "monitor", "rule" = "order", "mode" = "fixed", "variant" = "none", "act" = "on", "nodes" = 3], |_, step| {
             orders_a_stop(step) => ("the monitor orders a server to stop", "监控器命令一台服务器停止");
         }),
-        task!("build-learn", ["scheme" = "monitor", "rule" = "learn", "mode" = "phi", "variant" = "none", "nodes" = 3], crash_noticed()),
-        task!("build-merge", ["scheme" = "swim", "rule" = "merge", "variant" = "none", "nodes" = 3], |world, step| {
+        task!("build-learn", settings: ["scheme" = "monitor", "rule" = "learn", "mode" = "phi", "variant" = "none", "nodes" = 3], crash_noticed()),
+        task!("build-merge", settings: ["scheme" = "swim", "rule" = "merge", "variant" = "none", "nodes" = 3], |world, step| {
             listed(step, Status::Faulty).is_some_and(|id| is_down(world, id))
                 => ("a crashed member is declared faulty", "崩溃的成员被判定为故障");
         }),
@@ -72,14 +72,14 @@ pub fn tasks() -> Vec<Task<Heartbeat>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Heartbeat>> {
     vec![
-        mistake!("silence-is-crash", "silence-is-crash", [], |world, step| begins_to_suspect(world, step, |world, id| !is_down(world, id))),
-        mistake!("sending-tells", "one-sided", [], solves "one-sided"),
-        mistake!("all-silent", "all-silent", [], |world, step| everybody_runs(world, step) && trusted(world) == Some(0)),
-        mistake!("clock-jumps", "clock-jumps", [], kit::when_remembered(unmoved_by_jump)),
-        mistake!("no-timeout", "patience", ["mode" = "phi"], solves "patience"),
-        mistake!("receiver-failed", "sender-crashes", [], crash_noticed()),
-        mistake!("suspected-is-dead", "false-alarm", [], solves "false-alarm"),
-        mistake!("acks-are-waste", "receiver-crashes", [], kit::when(is_monitor_missed)),
+        mistake!("silence-is-crash", script: "silence-is-crash", settings: [], |world, step| begins_to_suspect(world, step, |world, id| !is_down(world, id))),
+        mistake!("sending-tells", script: "one-sided", settings: [], solves "one-sided"),
+        mistake!("all-silent", script: "all-silent", settings: [], |world, step| everybody_runs(world, step) && trusted(world) == Some(0)),
+        mistake!("clock-jumps", script: "clock-jumps", settings: [], kit::when_remembered(unmoved_by_jump)),
+        mistake!("no-timeout", script: "patience", settings: ["mode" = "phi"], solves "patience"),
+        mistake!("receiver-failed", script: "sender-crashes", settings: [], crash_noticed()),
+        mistake!("suspected-is-dead", script: "false-alarm", settings: [], solves "false-alarm"),
+        mistake!("acks-are-waste", script: "receiver-crashes", settings: [], kit::when(is_monitor_missed)),
     ]
 }
 

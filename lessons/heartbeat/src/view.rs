@@ -14,7 +14,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{Chart, Column, NodeKind, NodeTable, Pictogram, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
-use kit::{arc, joined, row};
+use kit::{arc, joined, memory_row};
 
 /// The colour of nodes that are taken for alive.
 pub const ALIVE: Tint = Tint(3);
@@ -146,9 +146,9 @@ fn watched_rows(watched: &[(NodeId, &Watched)], world: &World<Heartbeat>, now: L
         format!("{} {left_ms} ms", name(*id))
     });
     vec![
-        row(lang.pick("trusts", "信任"), of(true), false),
-        row(lang.pick("suspects", "怀疑"), of(false), false),
-        row(lang.pick("fresh for another", "仍然新鲜"), joined(fresh, ", "), false),
+        memory_row(lang.pick("trusts", "信任"), of(true)),
+        memory_row(lang.pick("suspects", "怀疑"), of(false)),
+        memory_row(lang.pick("fresh for another", "仍然新鲜"), joined(fresh, ", ")),
     ]
 }
 
@@ -159,10 +159,9 @@ fn monitor_rows(world: &World<Heartbeat>, monitor: &Monitor, now: LocalUs, lang:
     if world.protocol().acts {
         let ordered = ids().zip(&monitor.orders);
         let ordered = ordered.filter(|(_, order)| **order != Order::None);
-        rows.push(row(
+        rows.push(memory_row(
             lang.pick("ordered to stop", "已命令停止"),
             joined(ordered.map(|(id, _)| HeartbeatLesson::name(world, id)), " "),
-            false,
         ));
     }
     rows

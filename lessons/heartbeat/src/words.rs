@@ -54,16 +54,53 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let accuses = |packet: &Packet| packet.updates.iter().any(|it| it.entry.status != Status::Alive);
     let (label, full) = (|packet| group::capsule(packet, lang), |packet| packet_words(packet, lang));
     kit::messages! { wanted, match message {
-        Heartbeat { .. } => Periodic Asks "H" "on_heartbeat" ("heartbeat", "心跳");
-        Ack { sent_at } => Periodic Acks "ok" "on_ack" ("heard you", "收到"),
-            ("heartbeat received: the one sent at {} ms", "心跳已收到：发出于 {} 毫秒的那一次", sent_at / 1_000);
-        Stop { .. } => Control Asks "X" "on_stop" ("stop!", "停止！"), ("stop", "停止");
-        Stopped => Control Answers "off" "on_stopped" ("stopped", "已停止");
-        Swim(it) if it.kind == Kind::PingReq => Control Asks "R" "on_packet" {label(it)}, {full(it)};
-        Swim(it) if it.kind == Kind::Ping && accuses(it) => Data Asks "P" "on_packet" {label(it)}, {full(it)};
-        Swim(it) if it.kind == Kind::Ping => Periodic Asks "P" "on_packet" {label(it)}, {full(it)};
-        Swim(it) if accuses(it) => Data Answers "ok" "on_packet" {label(it)}, {full(it)};
-        Swim(it) => Periodic Acks "ok" "on_packet" {label(it)}, {full(it)};
+        Heartbeat { .. } => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_heartbeat",
+            label: ("heartbeat", "心跳"),
+        }
+        Ack { sent_at } => {
+            kind: Periodic, exchange: Acks, letters: "ok", handler: "on_ack",
+            label: ("heard you", "收到"),
+            description: (
+                "heartbeat received: the one sent at {} ms",
+                "心跳已收到：发出于 {} 毫秒的那一次",
+                sent_at / 1_000,
+            ),
+        }
+        Stop { .. } => {
+            kind: Control, exchange: Asks, letters: "X", handler: "on_stop",
+            label: ("stop!", "停止！"),
+            description: ("stop", "停止"),
+        }
+        Stopped => {
+            kind: Control, exchange: Answers, letters: "off", handler: "on_stopped",
+            label: ("stopped", "已停止"),
+        }
+        Swim(it) if it.kind == Kind::PingReq => {
+            kind: Control, exchange: Asks, letters: "R", handler: "on_packet",
+            label: {label(it)},
+            description: {full(it)},
+        }
+        Swim(it) if it.kind == Kind::Ping && accuses(it) => {
+            kind: Data, exchange: Asks, letters: "P", handler: "on_packet",
+            label: {label(it)},
+            description: {full(it)},
+        }
+        Swim(it) if it.kind == Kind::Ping => {
+            kind: Periodic, exchange: Asks, letters: "P", handler: "on_packet",
+            label: {label(it)},
+            description: {full(it)},
+        }
+        Swim(it) if accuses(it) => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "on_packet",
+            label: {label(it)},
+            description: {full(it)},
+        }
+        Swim(it) => {
+            kind: Periodic, exchange: Acks, letters: "ok", handler: "on_packet",
+            label: {label(it)},
+            description: {full(it)},
+        }
     }}
 }
 
@@ -72,26 +109,79 @@ pub fn note(note: &Note, world: Option<&World<Heartbeat>>, lang: Lang) -> NoteRo
     use Note::*;
     let name = |world, id: &NodeId| HeartbeatLesson::name(world, *id);
     kit::notes! { world, lang, match note {
-        Suspected { node } => Major ("times out waiting for {}, and suspects that it is down", "等待 {} 超时，怀疑它已宕机", name(world, node)),
-            mark Role, moment "suspects" "怀疑", begins ("suspects {}", "怀疑 {}", name(world, node)) {SUSPECTED};
-        Trusted { node } => Major ("hears from {}, and trusts it again", "收到 {} 的消息，重新信任它", name(world, node)),
-            mark Role, moment "trusts again" "重新信任", ends state;
-        WasAway { gap_us } => Minor ("notices a gap of {} ms between its own checks, and judges nobody for one timeout",
-            "发现自己两次检查相隔 {} 毫秒，在一个超时时间内不下判断", gap_us / 1_000);
-        Doubts { trusted } => Major ("trusts {trusted} of {} servers, which is so few that it may be cut off itself",
-            "只信任 {} 台服务器中的 {trusted} 台，被隔离的可能是它自己", world.protocol().servers), mark Role, moment "in doubt" "存疑";
-        Ordered { node } => Major ("orders the suspected server S{node} to stop", "命令被怀疑的 S{node} 停止");
-        StoppedAsTold => Major ("obeys the order to stop, although it had not crashed", "并未崩溃，却按命令停止了"),
-            mark Commit, moment "stops" "停止", begins ("stopped by order", "按命令停止") {Tint::NEUTRAL};
-        Unanswered { node } => Minor ("ends its probe of S{node} without an answer", "对 S{node} 的探测结束，没有得到答复");
-        Listed(Update { node, entry }) if entry.status == Status::Suspect => Major ("suspects that S{node} is down", "怀疑 S{node} 已宕机"),
-            mark Role, moment "suspects" "怀疑", begins ("suspects S{node}", "怀疑 S{node}") {Tint(1)};
-        Listed(Update { node, entry }) if entry.status == Status::Faulty => Major ("declares S{node} faulty", "判定 S{node} 故障"),
-            mark Role, moment "declares faulty" "判定故障", begins ("lists S{node} as faulty", "判定 S{node} 故障") {SUSPECTED};
-        Listed(Update { node, entry }) => Minor
-            ("lists S{node} as alive in incarnation {}", "记下 S{node} 存活，化身号为 {}", entry.incarnation), mark Role, ends state;
-        Refuted { incarnation } => Major ("hears that it is thought to be down, and objects with the new incarnation {incarnation}",
-            "得知自己被认为已宕机，用新的化身号 {incarnation} 反驳"), mark Commit, moment "refutes" "反驳";
+        Suspected { node } => {
+            rank: Major,
+            text: (
+                "times out waiting for {}, and suspects that it is down",
+                "等待 {} 超时，怀疑它已宕机",
+                name(world, node),
+            ),
+            timeline_mark: Role,
+            history_label: ("suspects", "怀疑"),
+            begins_state: ("suspects {}", "怀疑 {}", name(world, node)),
+            tint: SUSPECTED,
+        }
+        Trusted { node } => {
+            rank: Major, text: ("hears from {}, and trusts it again", "收到 {} 的消息，重新信任它", name(world, node)),
+            timeline_mark: Role, history_label: ("trusts again", "重新信任"), ends_state: true,
+        }
+        WasAway { gap_us } => {
+            rank: Minor,
+            text: (
+                "notices a gap of {} ms between its own checks, and judges nobody for one timeout",
+                "发现自己两次检查相隔 {} 毫秒，在一个超时时间内不下判断",
+                gap_us / 1_000,
+            ),
+        }
+        Doubts { trusted } => {
+            rank: Major,
+            text: (
+                "trusts {trusted} of {} servers, which is so few that it may be cut off itself",
+                "只信任 {} 台服务器中的 {trusted} 台，被隔离的可能是它自己",
+                world.protocol().servers,
+            ),
+            timeline_mark: Role, history_label: ("in doubt", "存疑"),
+        }
+        Ordered { node } => {
+            rank: Major, text: ("orders the suspected server S{node} to stop", "命令被怀疑的 S{node} 停止"),
+        }
+        StoppedAsTold => {
+            rank: Major, text: ("obeys the order to stop, although it had not crashed", "并未崩溃，却按命令停止了"),
+            timeline_mark: Commit,
+            history_label: ("stops", "停止"),
+            begins_state: ("stopped by order", "按命令停止"),
+            tint: Tint::NEUTRAL,
+        }
+        Unanswered { node } => {
+            rank: Minor, text: ("ends its probe of S{node} without an answer", "对 S{node} 的探测结束，没有得到答复"),
+        }
+        Listed(Update { node, entry }) if entry.status == Status::Suspect => {
+            rank: Major, text: ("suspects that S{node} is down", "怀疑 S{node} 已宕机"),
+            timeline_mark: Role,
+            history_label: ("suspects", "怀疑"),
+            begins_state: ("suspects S{node}", "怀疑 S{node}"),
+            tint: Tint(1),
+        }
+        Listed(Update { node, entry }) if entry.status == Status::Faulty => {
+            rank: Major, text: ("declares S{node} faulty", "判定 S{node} 故障"),
+            timeline_mark: Role,
+            history_label: ("declares faulty", "判定故障"),
+            begins_state: ("lists S{node} as faulty", "判定 S{node} 故障"),
+            tint: SUSPECTED,
+        }
+        Listed(Update { node, entry }) => {
+            rank: Minor,
+            text: ("lists S{node} as alive in incarnation {}", "记下 S{node} 存活，化身号为 {}", entry.incarnation),
+            timeline_mark: Role, ends_state: true,
+        }
+        Refuted { incarnation } => {
+            rank: Major,
+            text: (
+                "hears that it is thought to be down, and objects with the new incarnation {incarnation}",
+                "得知自己被认为已宕机，用新的化身号 {incarnation} 反驳",
+            ),
+            timeline_mark: Commit, history_label: ("refutes", "反驳"),
+        }
     }}
 }
 

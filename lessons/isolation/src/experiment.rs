@@ -4,17 +4,22 @@ use crate::bank::{C1, C2, World, balance};
 use crate::protocol::{Isolation, Key, Level, Request, Variant};
 use engine::i18n::Text;
 use engine::sim::{Latency, LinkSettings, Micros, Random, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param};
 
 /// The stream that chooses when the deposits start, apart from those of the world.
 const START_TIMES: u64 = 1 << 40;
 
 #[rustfmt::skip]
-static SETTINGS: [Param; 1] = [param!("latency_ms", 5..=50 "ms", 50, "Message delay (d)", "消息延迟（d）",
-    "From a deposit's read to its commit, four such delays pass.", "从一笔存款的读取到它的提交，要经过四次这样的延迟。")];
+static SETTINGS: [Param; 1] = [param!("latency_ms", 5..=50 "ms", default: 50,
+    label: ("Message delay (d)", "消息延迟（d）"),
+    help: (
+        "From a deposit's read to its commit, four such delays pass.",
+        "从一笔存款的读取到它的提交，要经过四次这样的延迟。",
+    ))];
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -25,14 +30,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &SETTINGS,
     points: |_| vec![200.0, 400.0, 700.0, 1_000.0, 2_000.0, 4_000.0],
     series: |_| vec![
-        line(Text::new("read committed", "读已提交"), 5),
-        line(Text::new("snapshot isolation", "快照隔离"), 3),
+        Series { label: Text::new("read committed", "读已提交"), tint: Tint(5) },
+        Series { label: Text::new("snapshot isolation", "快照隔离"), tint: Tint(3) },
     ],
     trial: loses_a_deposit,
     summary: Summary::Share,
     theory: &[
-        curve(Text::new("1 − (1 − 4d/W)²", "1 − (1 − 4d/W)²"), 5, 0, overlap_probability),
-        curve(Text::new("never", "从不丢失"), 3, 1, |_, _| Some(0.0)),
+        Theory { label: Text::new("1 − (1 − 4d/W)²", "1 − (1 − 4d/W)²"), tint: Tint(5), about: Some(0), value: overlap_probability },
+        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
     ],
     trials: 1_000,
 }];

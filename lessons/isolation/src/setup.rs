@@ -16,63 +16,92 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "dirty-read" "Reads uncommitted writes" "读取未提交的写入"
-        [] breaks "no-dirty-read" in 100, shown [] by 1;
-    "no-conflict-check" "Writes over a newer version" "覆盖更新的版本"
-        [] breaks "no-lost-update" in 200, shown [] by 1;
-    "early-unlock" "Frees shared locks early" "过早释放共享锁"
-        ["level" = "serializable"] breaks "serializable" in 200, shown ["level" = "serializable"] by 1;
-    "no-detection" "Never looks for deadlocks" "从不检测死锁"
-        [] breaks "no-deadlock" in 500, shown [] by 1;
-    "unlock-only" "Frees idle locks without aborting" "只释放空闲事务的锁，不中止它"
-        ["idle_ms" = 1000] breaks "no-lost-update" in 500, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::DirtyRead => {
+        id: "dirty-read",
+        label: ("Reads uncommitted writes", "读取未提交的写入"),
+        breaks: "no-dirty-read",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoConflictCheck => {
+        id: "no-conflict-check",
+        label: ("Writes over a newer version", "覆盖更新的版本"),
+        breaks: "no-lost-update",
+        found_within_runs: 200,
+        example_seed: 1,
+    }
+    Variant::EarlyUnlock => {
+        id: "early-unlock",
+        label: ("Frees shared locks early", "过早释放共享锁"),
+        settings: ["level" = "serializable"],
+        breaks: "serializable",
+        found_within_runs: 200,
+        example_settings: ["level" = "serializable"],
+        example_seed: 1,
+    }
+    Variant::NoDetection => {
+        id: "no-detection",
+        label: ("Never looks for deadlocks", "从不检测死锁"),
+        breaks: "no-deadlock",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::UnlockOnly => {
+        id: "unlock-only",
+        label: ("Frees idle locks without aborting", "只释放空闲事务的锁，不中止它"),
+        settings: ["idle_ms" = 1000],
+        breaks: "no-lost-update",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 6] = [
-    Variant::None,
-    Variant::DirtyRead,
-    Variant::NoConflictCheck,
-    Variant::EarlyUnlock,
-    Variant::NoDetection,
-    Variant::UnlockOnly,
-];
-
 built! {
-    "isolate" {
-        Wrong "dirty" Variant::DirtyRead;
-        Needed "conflict" Variant::NoConflictCheck;
-        Needed "detect" Variant::NoDetection;
-        Idle "first-waiter" Variant::FirstWaiter;
+    rule "isolate" {
+        line "dirty" => { role: Wrong, if_included: Variant::DirtyRead }
+        line "conflict" => { role: Needed, if_left_out: Variant::NoConflictCheck }
+        line "detect" => { role: Needed, if_left_out: Variant::NoDetection }
+        line "first-waiter" => { role: Idle, if_included: Variant::FirstWaiter }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 8] = [
-    param!("story", among ["lost-update" "Two deposits" "两笔存款", "read-skew" "An audit" "一次对账",
-        "write-skew" "Two withdrawals" "两笔取款", "orphan" "A dead client's lock" "崩溃客户端的锁"], "lost-update",
-        "Story", "讲解",
-        "Chooses the story.",
-        "选择讲解的内容。"),
+    param!("story",
+        among [
+            "lost-update" => ("Two deposits", "两笔存款"),
+            "read-skew" => ("An audit", "一次对账"),
+            "write-skew" => ("Two withdrawals", "两笔取款"),
+            "orphan" => ("A dead client's lock", "崩溃客户端的锁"),
+        ],
+        default: "lost-update",
+        label: ("Story", "讲解"),
+        help: ("Chooses the story.", "选择讲解的内容。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("level", among ["read-committed" "Read committed" "读已提交", "snapshot" "Snapshot isolation" "快照隔离",
-        "serializable" "Serializable (two-phase locking)" "可串行化（两阶段锁）"], "snapshot",
-        "Isolation level", "隔离级别",
-        "How much a transaction may notice of those that overlap it.",
-        "一个事务可以在多大程度上受到并发事务的影响。"),
-    param!("clients", 2..=3, 2, "Clients", "客户端数",
-        "Each runs one transaction at a time.",
-        "每个客户端同一时间只运行一个事务。"),
-    param!("idle_ms", one of [0, 1000, 2000, 5000], 2000, "An idle transaction is aborted after (ms)", "事务空闲多久后中止（毫秒）",
-        "With 0 it never is. One that waits for a lock is not idle.",
-        "为 0 时从不中止。等待锁的事务不算空闲。"),
-    param!("resend_ms", 500..=5_000 "ms", 1_000, "A statement is repeated after", "多久之后重发语句",
-        "A client repeats it until it is answered.",
-        "客户端会一直重发，直到得到答复。"),
-    param!(latency 1..=100, 50),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("level",
+        among [
+            "read-committed" => ("Read committed", "读已提交"),
+            "snapshot" => ("Snapshot isolation", "快照隔离"),
+            "serializable" => ("Serializable (two-phase locking)", "可串行化（两阶段锁）"),
+        ],
+        default: "snapshot",
+        label: ("Isolation level", "隔离级别"),
+        help: (
+            "How much a transaction may notice of those that overlap it.",
+            "一个事务可以在多大程度上受到并发事务的影响。",
+        )),
+    param!("clients", 2..=3, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("Each runs one transaction at a time.", "每个客户端同一时间只运行一个事务。")),
+    param!("idle_ms", one of [0, 1000, 2000, 5000], default: 2000,
+        label: ("An idle transaction is aborted after (ms)", "事务空闲多久后中止（毫秒）"),
+        help: ("With 0 it never is. One that waits for a lock is not idle.", "为 0 时从不中止。等待锁的事务不算空闲。")),
+    param!("resend_ms", 500..=5_000 "ms", default: 1_000,
+        label: ("A statement is repeated after", "多久之后重发语句"),
+        help: ("A client repeats it until it is answered.", "客户端会一直重发，直到得到答复。")),
+    param!(latency 1..=100, default: 50),
     param!("rule", built of RULES),
 ];
 
@@ -100,7 +129,7 @@ impl Lesson for This {
             idle_limit: Some(chosen.ms("idle_ms")).filter(|limit| *limit > Micros::ZERO),
             resend_after: chosen.ms("resend_ms"),
             latency: chosen.ms("latency_ms"),
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -10,30 +10,30 @@ use kit::{is_down, mistake, noted, task};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Isolation>> {
     vec![
-        task!("too-much", ["variant" = "none", "level" = "read-committed"], |_, step| {
+        task!("too-much", settings: ["variant" = "none", "level" = "read-committed"], |_, step| {
             never asks_other(step, keeps_total) => ("clients only audit, or move money between x and y", "客户端只对账，或在 x 和 y 之间转账");
             milestone once asks_other(step, |it| it != Request::Audit) => ("an audit begins", "有对账开始");
             audits_too_much(step) => ("an audit finds more than 100", "对账结果超过 100");
         }),
-        task!("starve", ["variant" = "none", "level" = "snapshot"], |world, step| {
+        task!("starve", settings: ["variant" = "none", "level" = "snapshot"], |world, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
             most_conflicts(world) >= 3 => ("one request meets 3 conflicts ({} so far)", "同一个请求遇到 3 次冲突（已有 {} 次）", most_conflicts(world));
         }),
-        task!("dead-reader", ["variant" = "none", "level" = "serializable", "idle_ms" = 0], |world, step| {
+        task!("dead-reader", settings: ["variant" = "none", "level" = "serializable", "idle_ms" = 0], |world, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
             milestone world.protocol().client_ids().any(|id| is_dead_reader(world, id)) => ("a crashed client holds shared locks only", "已崩溃的客户端只持有共享锁");
             waits_for_dead_reader(world) => ("a writer waits for it", "有写入在等它");
             lasts Micros::from_s(5);
         }),
-        task!("overdraw", ["variant" = "early-unlock", "level" = "serializable"], |world, step| {
+        task!("overdraw", settings: ["variant" = "early-unlock", "level" = "serializable"], |world, step| {
             never asks_other(step, |it| matches!(it, Request::Withdraw(..))) => ("clients only withdraw", "客户端只取款");
             total(world) < 0 => ("x + y is negative (now {})", "x + y 为负（现在是 {}）", total(world));
         }),
-        task!("zombie", ["variant" = "unlock-only", "level" = "snapshot"], breaks "no-lost-update" after |_, step| {
+        task!("zombie", settings: ["variant" = "unlock-only", "level" = "snapshot"], breaks "no-lost-update" after |_, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
             once noted(step, |_, note| matches!(note, Note::Expired { .. })) => ("an idle transaction times out", "有空闲的事务超时");
         }),
-        task!("build-isolate", ["rule" = "isolate", "variant" = "none", "level" = "snapshot"], |world, step| {
+        task!("build-isolate", settings: ["rule" = "isolate", "variant" = "none", "level" = "snapshot"], |world, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
             stored(world).stamp >= 3 => ("3 transactions commit", "有 3 个事务提交");
         }),
@@ -43,9 +43,9 @@ pub fn tasks() -> Vec<Task<Isolation>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Isolation>> {
     vec![
-        mistake!("adds-up", "too-much", ["level" = "read-committed"], solves "too-much"),
-        mistake!("readers-harmless", "dead-reader", ["level" = "serializable", "idle_ms" = 0], solves "dead-reader"),
-        mistake!("unlock-suffices", "zombie", ["variant" = "unlock-only"], breaks "no-lost-update"),
+        mistake!("adds-up", script: "too-much", settings: ["level" = "read-committed"], solves "too-much"),
+        mistake!("readers-harmless", script: "dead-reader", settings: ["level" = "serializable", "idle_ms" = 0], solves "dead-reader"),
+        mistake!("unlock-suffices", script: "zombie", settings: ["variant" = "unlock-only"], breaks "no-lost-update"),
     ]
 }
 

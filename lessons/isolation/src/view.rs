@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, What};
 use kit::scene::{Fact, Form, Lamp, NodeKind, Operation, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ReadHistory, Wording};
-use kit::{arc, row};
+use kit::{arc, disk_row, memory_row};
 
 const FAILURE_TINT: Tint = Tint(6);
 
@@ -23,19 +23,15 @@ impl Picture for This {
         let (wide_px, tall_px) = if protocol.clients > 2 { (136.0, 120.0) } else { (196.0, 180.0) };
         let right = if protocol.clients > 2 { 0.38 } else { 0.32 };
         vec![
-            Zone::new(
-                Form::Line,
-                [DB],
-                Spot::new([0.11, 0.04, 0.11, 0.04], 290.0, 2),
-                Spot::new([0.5, 0.0, 0.5, 0.0], 270.0, 2),
-            ),
-            Zone::new(
-                Form::Line,
-                protocol.client_ids(),
-                Spot::new([0.0, 1.0, right, 1.0], wide_px, 2),
-                Spot::new([0.0, 0.7, 1.0, 0.7], tall_px, 2),
-            ),
-            Zone::new(Form::History, [], Spot::dots([0.495, 0.1, 0.995, 0.9]), Spot::dots([0.02, 0.8, 0.98, 0.995])),
+            Zone::of(Form::Line, [DB])
+                .on_laptop(Spot::on_stage().x(0.11).y(0.04).box_width_px(290.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(270.0).box_rows(2)),
+            Zone::of(Form::Line, protocol.client_ids())
+                .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(wide_px).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.7).box_width_px(tall_px).box_rows(2)),
+            Zone::of(Form::History, [])
+                .on_laptop(Spot::on_stage().x(0.495..=0.995).y(0.1..=0.9))
+                .on_phone(Spot::on_stage().x(0.02..=0.98).y(0.8..=0.995)),
         ]
     }
     fn lamps(_: &World, properties: &[Watch<Isolation>], lang: Lang) -> Vec<Lamp> {
@@ -131,7 +127,7 @@ fn database_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
         y.extend(z);
     }
     facts.show_as("x", Fact::new("x", "", x).on_disk()).show_as("y", Fact::new("y", "", y).on_disk());
-    facts.inspect(|| [row(lang.pick("commits", "提交次数"), stored(world).stamp.to_string(), true)]);
+    facts.inspect(|| [disk_row(lang.pick("commits", "提交次数"), stored(world).stamp.to_string())]);
 }
 
 /// What the database has read for a client that has not received the answer yet.
@@ -187,8 +183,8 @@ fn client_facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
     facts.inspect(|| {
         [
-            row(lang.pick("open requests", "未完成的请求数"), client.requests.len().to_string(), false),
-            row(lang.pick("conflicts of this request", "本次请求的冲突数"), client.conflicts.to_string(), false),
+            memory_row(lang.pick("open requests", "未完成的请求数"), client.requests.len().to_string()),
+            memory_row(lang.pick("conflicts of this request", "本次请求的冲突数"), client.conflicts.to_string()),
         ]
     });
 }

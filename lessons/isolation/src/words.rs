@@ -56,33 +56,90 @@ fn numbered(Call { transaction, step }: Call, words: String, lang: Lang) -> Stri
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Message::Do(call, it) => Client Asks "S" "on_do" {Capsule::new(statement(*it, lang))}, ("{}", "{}", numbered(*call, statement(*it, lang), lang));
-        Message::Done(call, it) if it.is_failure() => Control Answers "X" "on_done" {Capsule::new(answer(*it, lang))},
-            ("{}", "{}", numbered(*call, answer(*it, lang), lang));
-        Message::Done(call, it) => Client Answers "A" "on_done" {Capsule::new(answer(*it, lang))}, ("{}", "{}", numbered(*call, answer(*it, lang), lang));
+        Message::Do(call, it) => {
+            kind: Client, exchange: Asks, letters: "S", handler: "on_do",
+            label: {Capsule::new(statement(*it, lang))},
+            description: ("{}", "{}", numbered(*call, statement(*it, lang), lang)),
+        }
+        Message::Done(call, it) if it.is_failure() => {
+            kind: Control, exchange: Answers, letters: "X", handler: "on_done",
+            label: {Capsule::new(answer(*it, lang))},
+            description: ("{}", "{}", numbered(*call, answer(*it, lang), lang)),
+        }
+        Message::Done(call, it) => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_done",
+            label: {Capsule::new(answer(*it, lang))},
+            description: ("{}", "{}", numbered(*call, answer(*it, lang), lang)),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Received { client, statement: it } => Detail ("takes “{1}” from {0}", "接到 {0} 的“{1}”", name(*client), statement(*it, lang));
-        Blocked { client, holder } => Major ("lets {} wait for a lock of {}", "让 {} 等待 {} 的锁", name(*client), name(*holder)), moment "waits" "等待";
-        Answered { client, answer: Answer::Conflict, .. } => Major
-            ("aborts {}'s transaction, since the account has changed after its snapshot", "中止 {} 的事务，因为该账户在它的快照之后已被修改", name(*client)),
-            mark Role, moment "conflict" "冲突";
-        Answered { client, answer: Answer::Deadlock, .. } => Major ("aborts {}'s transaction to end a deadlock", "中止 {} 的事务，以解除死锁", name(*client)),
-            mark Role, moment "deadlock" "死锁";
-        Answered { client, statement: it, answer: result } => Detail
-            ("answers {}'s “{}” with “{}”", "对 {} 的“{}”回答“{}”", name(*client), statement(*it, lang), answer(*result, lang));
-        ReadUncommitted { client, writer, key } => Major ("gives {} a value of {key} that {} has not committed", "让 {} 读到了 {} 尚未提交的 {key} 值", name(*client), name(*writer));
-        Committed { client, .. } => Minor ("commits {}'s transaction", "提交 {} 的事务", name(*client)), mark Commit, moment "commit" "提交";
-        Expired { client, is_aborted: true } => Major ("aborts {}'s transaction, which was idle for too long", "中止 {} 空闲太久的事务", name(*client)),
-            mark Role, moment "timeout" "超时";
-        Expired { client, .. } => Major ("frees the locks of {}'s idle transaction, but leaves it open", "释放 {} 空闲事务的锁，却不中止它", name(*client)),
-            mark Role, moment "timeout" "超时";
-        Retries => Minor ("will run its whole transaction again", "将从头重做整个事务");
-        Declined => Minor ("takes no request: only a client does, while it has fewer than 4", "没有接受请求：只有客户端能接受，而且手上的请求须少于 4 个");
+        Received { client, statement: it } => {
+            rank: Detail, text: ("takes “{1}” from {0}", "接到 {0} 的“{1}”", name(*client), statement(*it, lang)),
+        }
+        Blocked { client, holder } => {
+            rank: Major, text: ("lets {} wait for a lock of {}", "让 {} 等待 {} 的锁", name(*client), name(*holder)),
+            history_label: ("waits", "等待"),
+        }
+        Answered { client, answer: Answer::Conflict, .. } => {
+            rank: Major,
+            text: (
+                "aborts {}'s transaction, since the account has changed after its snapshot",
+                "中止 {} 的事务，因为该账户在它的快照之后已被修改",
+                name(*client),
+            ),
+            timeline_mark: Role, history_label: ("conflict", "冲突"),
+        }
+        Answered { client, answer: Answer::Deadlock, .. } => {
+            rank: Major,
+            text: ("aborts {}'s transaction to end a deadlock", "中止 {} 的事务，以解除死锁", name(*client)),
+            timeline_mark: Role, history_label: ("deadlock", "死锁"),
+        }
+        Answered { client, statement: it, answer: result } => {
+            rank: Detail,
+            text: (
+                "answers {}'s “{}” with “{}”",
+                "对 {} 的“{}”回答“{}”",
+                name(*client), statement(*it, lang), answer(*result, lang),
+            ),
+        }
+        ReadUncommitted { client, writer, key } => {
+            rank: Major,
+            text: (
+                "gives {} a value of {key} that {} has not committed",
+                "让 {} 读到了 {} 尚未提交的 {key} 值",
+                name(*client), name(*writer),
+            ),
+        }
+        Committed { client, .. } => {
+            rank: Minor, text: ("commits {}'s transaction", "提交 {} 的事务", name(*client)),
+            timeline_mark: Commit, history_label: ("commit", "提交"),
+        }
+        Expired { client, is_aborted: true } => {
+            rank: Major,
+            text: ("aborts {}'s transaction, which was idle for too long", "中止 {} 空闲太久的事务", name(*client)),
+            timeline_mark: Role, history_label: ("timeout", "超时"),
+        }
+        Expired { client, .. } => {
+            rank: Major,
+            text: (
+                "frees the locks of {}'s idle transaction, but leaves it open",
+                "释放 {} 空闲事务的锁，却不中止它",
+                name(*client),
+            ),
+            timeline_mark: Role, history_label: ("timeout", "超时"),
+        }
+        Retries => { rank: Minor, text: ("will run its whole transaction again", "将从头重做整个事务") }
+        Declined => {
+            rank: Minor,
+            text: (
+                "takes no request: only a client does, while it has fewer than 4",
+                "没有接受请求：只有客户端能接受，而且手上的请求须少于 4 个",
+            ),
+        }
     }}
 }
 

@@ -23,7 +23,9 @@ const UTILISATION: Axis = axis(Text::new("utilisation ρ", "利用率 ρ"), "");
 const RESPONSE: Axis = axis(Text::new("response time / work time", "响应时间 / 处理时间"), "");
 
 #[rustfmt::skip]
-static SIZED: [Param; 2] = [FINE, param!("nodes", 3..=20, 6, "Servers", "服务器数", "One of them is broken.", "其中一台有故障。")];
+static SIZED: [Param; 2] = [FINE, param!("nodes", 3..=20, default: 6,
+    label: ("Servers", "服务器数"),
+    help: ("One of them is broken.", "其中一台有故障。"))];
 
 fn nodes(params: &Params) -> u16 {
     params.count(&SIZED, "nodes")

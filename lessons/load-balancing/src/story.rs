@@ -68,7 +68,7 @@ fn b1(seen: &Seen<'_, Balancing>) -> NodeId {
 
 /// A fact of every server.
 fn of_servers(seen: &Seen<'_, Balancing>, fact: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().server_ids().collect(), fact))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().collect(), fact))
 }
 
 fn others(seen: &Seen<'_, Balancing>, one: NodeId) -> Vec<NodeId> {

@@ -20,7 +20,7 @@ const LOST_MAX: u32 = 4;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Balancing>> {
     vec![
-        task!("captured", [UNGUARDED;], |world, step| {
+        task!("captured", settings: [UNGUARDED;], |world, step| {
             balancer(world).is_some() => ("a balancer runs", "有均衡器在运行");
             balancer(world).is_some_and(are_equal) => ("all servers are usable, with equal weights", "所有服务器都可用，且权重相同");
             milestone is_a_third(world, most_picks(world)) => (
@@ -29,7 +29,7 @@ pub fn tasks() -> Vec<Task<Balancing>> {
             chosen(step).and_then(|id| backend(world, id)).is_some_and(|it| is_a_third(world, it.picked))
                 => ("it then gets the latest request too", "此时最新的请求也发给了它");
         }),
-        task!("unseen", [USUAL; "policy" = "round-robin", "passive" = "off", "inter_ms" = 2000, "fall" = 3], |world, _, it: Shielded| {
+        task!("unseen", settings: [USUAL; "policy" = "round-robin", "passive" = "off", "inter_ms" = 2000, "fall" = 3], |world, _, it: Shielded| {
             is_usual(world) => ("the users run, and a balancer uses round robin", "用户在运行，且均衡器使用轮询");
             it.victim(world).is_none_or(|server| !it.contains(server))
                 => ("that stays so from before the crash, and the server is not drained", "从崩溃前起一直如此，且没有排空该服务器");
@@ -38,14 +38,14 @@ pub fn tasks() -> Vec<Task<Balancing>> {
             it.victim(world).map_or(0, losses) <= LOST_MAX
                 => ("it loses at most 4 requests: {} so far", "它丢失的请求不超过 4 个：目前 {} 个", it.victim(world).map_or(0, losses));
         }),
-        task!("maintenance", [USUAL; "work" = "fixed", "cold" = 1], |world, step, it: Traffic| {
+        task!("maintenance", settings: [USUAL; "work" = "fixed", "cold" = 1], |world, step, it: Traffic| {
             never has_failure(step) => ("no request has failed in this run", "本次运行中没有请求失败");
             it.outage.is_done() => (
                 "S3 is off for 10 s, while 150 requests are served: {} s and {} so far", "S3 停机 10 秒，期间处理 150 个请求：目前 {} 秒，{} 个",
                 it.outage.length.as_ms() / 1_000, it.outage.served);
             it.outage.is_over(world) => ("S3 then runs and is usable again", "随后 S3 恢复运行，并重新可用");
         }),
-        task!("no-headroom", [USUAL; "policy" = "least", "queue" = 8], |world, step, it: Traffic| {
+        task!("no-headroom", settings: [USUAL; "policy" = "least", "queue" = 8], |world, step, it: Traffic| {
             balancer(world).is_some() => ("a balancer runs", "有均衡器在运行");
             are_seats_well(world) => ("every server in use runs at full speed", "正在使用的服务器都全速运行");
             it.load.overloaded_since().is_some()
@@ -53,20 +53,20 @@ pub fn tasks() -> Vec<Task<Balancing>> {
             waits OVERLOAD, since it.load.overloaded_since() => ("that share is measured long enough", "这一比例的统计时间足够长");
             ended(step).is_some() => ("one more request then ends", "随后又有一个请求结束");
         }),
-        task!("all-ill", [USUAL; "check" = "deep", "orders_pct" = 0], |world, step, it: Traffic| {
+        task!("all-ill", settings: [USUAL; "check" = "deep", "orders_pct" = 0], |world, step, it: Traffic| {
             are_most_down(world) => ("at least 4 servers are marked down: {} now", "至少 4 台服务器已下线：目前 {} 台", marked_down(world));
             !it.has_last_failed => ("no request fails", "没有请求失败");
             waits ILLNESS, since are_most_down(world).then_some(it.ill_since) => ("all this lasts", "以上持续成立");
             ended(step).is_some() => ("one more request then ends", "随后又有一个请求结束");
         }),
-        task!("break-probes", ["mode" = "health", "variant" = "black-hole"], breaks "errors-bounded"),
-        task!("break-cap", ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
-        task!("break-deep", ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
-        task!("break-start", ["mode" = "health", "variant" = "no-slow-start", "policy" = "round-robin"], breaks "no-flood"),
-        task!("break-pardon", ["mode" = "health", "variant" = "pardons"], breaks "errors-bounded"),
-        task!("break-turns", ["mode" = "spread", "variant" = "starts-over", "policy" = "round-robin"], breaks "turns-kept"),
-        task!("build-pick", ["rule" = "pick", "mode" = "health", "variant" = "none", "policy" = "least"], serves_on()),
-        task!("build-turn", ["rule" = "turn", "mode" = "spread", "variant" = "none", "policy" = "round-robin"], serves_on()),
+        task!("break-probes", settings: ["mode" = "health", "variant" = "black-hole"], breaks "errors-bounded"),
+        task!("break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
+        task!("break-deep", settings: ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
+        task!("break-start", settings: ["mode" = "health", "variant" = "no-slow-start", "policy" = "round-robin"], breaks "no-flood"),
+        task!("break-pardon", settings: ["mode" = "health", "variant" = "pardons"], breaks "errors-bounded"),
+        task!("break-turns", settings: ["mode" = "spread", "variant" = "starts-over", "policy" = "round-robin"], breaks "turns-kept"),
+        task!("build-pick", settings: ["rule" = "pick", "mode" = "health", "variant" = "none", "policy" = "least"], serves_on()),
+        task!("build-turn", settings: ["rule" = "turn", "mode" = "spread", "variant" = "none", "policy" = "round-robin"], serves_on()),
     ]
 }
 
@@ -82,13 +82,13 @@ fn serves_on() -> impl Monitor<Balancing> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Balancing>> {
     vec![
-        mistake!("least-is-best", "captured", [UNGUARDED;], solves "captured"),
-        mistake!("dead-is-worst", "dead-is-worst", [UNGUARDED;], many_fail()),
-        mistake!("one-in-n", "captured", [UNGUARDED;], solves "captured"),
-        mistake!("deeper-is-better", "break-deep", ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
-        mistake!("eject-all", "break-cap", ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
-        mistake!("age-is-a-detail", "herd", ["variant" = "stale-load", "report_ms" = 3000], breaks "share-bounded"),
-        mistake!("any-node", "any-node", ["policy" = "round-robin"], many_fail()),
+        mistake!("least-is-best", script: "captured", settings: [UNGUARDED;], solves "captured"),
+        mistake!("dead-is-worst", script: "dead-is-worst", settings: [UNGUARDED;], many_fail()),
+        mistake!("one-in-n", script: "captured", settings: [UNGUARDED;], solves "captured"),
+        mistake!("deeper-is-better", script: "break-deep", settings: ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
+        mistake!("eject-all", script: "break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
+        mistake!("age-is-a-detail", script: "herd", settings: ["variant" = "stale-load", "report_ms" = 3000], breaks "share-bounded"),
+        mistake!("any-node", script: "any-node", settings: ["policy" = "round-robin"], many_fail()),
     ]
 }
 

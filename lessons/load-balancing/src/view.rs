@@ -10,7 +10,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, Micros, NodeId};
 use kit::scene::{Chart, NodeKind, Pictogram, Tint, Zone, decimal};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
-use kit::{arc, number, row};
+use kit::{arc, memory_row, number};
 
 /// The colour of the balancer and of load.
 pub const LOAD: Tint = Tint(5);
@@ -128,7 +128,7 @@ fn verdict(it: &Backend, is_crowded: bool, lang: Lang) -> (Tint, String) {
 }
 
 fn variables(world: &Site, id: NodeId, lang: Lang) -> Vec<ViewRow> {
-    let count = |name, count: u32| row(name, count.to_string(), false);
+    let count = |name, count: u32| memory_row(name, count.to_string());
     let (open, failed) = (lang.pick("open requests", "未完成请求"), lang.pick("failures", "失败"));
     let mut rows = match world.node(id) {
         None | Some(Node::Database) => Vec::new(),
@@ -139,7 +139,7 @@ fn variables(world: &Site, id: NodeId, lang: Lang) -> Vec<ViewRow> {
             count(failed, it.failed),
         ],
         Some(Node::Balancer(it)) => vec![
-            row(lang.pick("policy", "策略"), policy_name(it.settings.policy).get(lang), false),
+            memory_row(lang.pick("policy", "策略"), policy_name(it.settings.policy).get(lang)),
             count(lang.pick("usable servers", "可用服务器"), number(it.count(Backend::is_usable))),
         ],
     };
@@ -150,7 +150,7 @@ fn variables(world: &Site, id: NodeId, lang: Lang) -> Vec<ViewRow> {
             count(lang.pick("recent requests", "近期请求"), it.picked),
             count(failed, it.failed),
             count(lang.pick("failures in a row", "连续失败"), it.errors),
-            row(lang.pick("weight", "权重"), format!("×{weight}"), false),
+            memory_row(lang.pick("weight", "权重"), format!("×{weight}")),
         ]);
     }
     rows

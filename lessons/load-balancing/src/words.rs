@@ -29,19 +29,61 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Request(_, Kind::Page) | Forward(_, Kind::Page) => Client Asks "R" "route" ("request", "请求"), ("load a page", "加载页面");
-        Request(..) | Forward(..) => Client Asks "R" "route" ("order", "订单"), ("place an order", "提交订单");
-        Answer(_, Outcome::Served) | Result(_, Outcome::Served) => Client Answers "ok" "finish" ("served", "成功"), ("success", "成功");
+        Request(_, Kind::Page) | Forward(_, Kind::Page) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "route",
+            label: ("request", "请求"),
+            description: ("load a page", "加载页面"),
+        }
+        Request(..) | Forward(..) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "route",
+            label: ("order", "订单"),
+            description: ("place an order", "提交订单"),
+        }
+        Answer(_, Outcome::Served) | Result(_, Outcome::Served) => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "finish",
+            label: ("served", "成功"),
+            description: ("success", "成功"),
+        }
         // A failure has another kind, so that it stands out from the successes.
-        Answer(_, outcome) | Result(_, outcome) => Control Answers "E" "finish"
-            {String::new()} + {(BalancingLesson::reply(outcome, lang), FAILED)}, {BalancingLesson::reply(outcome, lang)};
-        Probe(_, Check::Deep) => Periodic Asks "?" "answer_probe" ("alive?", "还在吗？"), ("deep probe", "深层探测");
-        Probe(..) => Periodic Asks "?" "answer_probe" ("alive?", "还在吗？"), ("probe", "探测");
-        Health(_, true) => Periodic Acks "+" "judge_probe" ("alive", "还在"), ("probe passed", "探测通过");
-        Health(..) => Control Answers "!" "judge_probe" ("probe failed", "探测失败");
-        Load(load) => Periodic Asks "L" "on_message" ("queue {load}", "队列 {load}"), ("queue length {load}", "队列长度 {load}");
-        Query(_) => Data Asks "D" "on_message" ("query", "查询"), ("database query", "数据库查询");
-        Rows(_) => Data Acks "D" "end_query" ("data", "数据"), ("database reply", "数据库答复");
+        Answer(_, outcome) | Result(_, outcome) => {
+            kind: Control, exchange: Answers, letters: "E", handler: "finish",
+            label: {String::new()}, badge: (BalancingLesson::reply(outcome, lang), FAILED),
+            description: {BalancingLesson::reply(outcome, lang)},
+        }
+        Probe(_, Check::Deep) => {
+            kind: Periodic, exchange: Asks, letters: "?", handler: "answer_probe",
+            label: ("alive?", "还在吗？"),
+            description: ("deep probe", "深层探测"),
+        }
+        Probe(..) => {
+            kind: Periodic, exchange: Asks, letters: "?", handler: "answer_probe",
+            label: ("alive?", "还在吗？"),
+            description: ("probe", "探测"),
+        }
+        Health(_, true) => {
+            kind: Periodic, exchange: Acks, letters: "+", handler: "judge_probe",
+            label: ("alive", "还在"),
+            description: ("probe passed", "探测通过"),
+        }
+        Health(..) => {
+            kind: Control, exchange: Answers, letters: "!", handler: "judge_probe",
+            label: ("probe failed", "探测失败"),
+        }
+        Load(load) => {
+            kind: Periodic, exchange: Asks, letters: "L", handler: "on_message",
+            label: ("queue {load}", "队列 {load}"),
+            description: ("queue length {load}", "队列长度 {load}"),
+        }
+        Query(_) => {
+            kind: Data, exchange: Asks, letters: "D", handler: "on_message",
+            label: ("query", "查询"),
+            description: ("database query", "数据库查询"),
+        }
+        Rows(_) => {
+            kind: Data, exchange: Acks, letters: "D", handler: "end_query",
+            label: ("data", "数据"),
+            description: ("database reply", "数据库答复"),
+        }
     }}
 }
 
@@ -50,24 +92,70 @@ pub fn note(note: &Note, world: Option<&Site>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
         // The subject is plural: "Users U1".
-        Ended(_, Outcome::Timeout) => Minor ("see a request time out", "有一个请求超时");
-        Ended(_, outcome) => Detail ("get the answer “{}”", "得到答复“{}”", BalancingLesson::reply(outcome, lang));
-        Closed(id, Outcome::Served) => Detail ("passes S{id}'s answer on to the user", "把 S{id} 的答复转给用户");
-        Closed(id, Outcome::Timeout) => Minor ("gives up waiting for S{id} to answer a request", "不再等待 S{id} 答复一个请求");
-        Closed(id, Outcome::Busy) => Minor ("loses a request to S{id}'s full queue", "有一个请求因 S{id} 的队列已满而失败");
-        Closed(id, Outcome::NoDatabase) => Minor
-            ("learns that an order failed at S{id} for lack of the database", "得知一个订单因 S{id} 等不到数据库而失败");
-        Closed(id, _) => Minor ("gets an error from S{id} and passes it on to the user", "收到 S{id} 的错误，并把它转给用户");
-        Down(id) => Major ("marks S{id} down for failing its probes", "因探测失败而把 S{id} 标记为下线"), mark Role, moment "marks down" "标记下线";
-        Ejected(id, span) => Major
-            ("ejects S{id} for {} s after a series of failed requests", "因请求连续失败而把 S{id} 摘除 {} 秒", span.0 / 1_000_000),
-            mark Role, moment "ejects" "摘除";
-        Returned(id) => Major ("counts S{id} as healthy again", "重新把 S{id} 视为健康"), mark Role, moment "takes back" "重新启用";
-        Ramped(id) => Minor ("ends S{id}'s slow start and gives it its full weight", "结束 S{id} 的慢启动，恢复它的全部权重"), mark Role;
-        Panic(true) => Major ("has too few usable servers, so it panics and ignores its checks", "因可用服务器太少而进入恐慌模式，不再理会检查结果"),
-            mark Role, moment "panic mode" "恐慌模式", begins ("ignores its checks", "不理会检查") {Tint(1)};
-        Panic(false) => Major ("leaves panic mode and heeds its checks again", "退出恐慌模式，重新听从检查结果"), mark Role, ends state;
-        NoServer => Major ("has no usable server and refuses a request", "没有可用的服务器，拒绝了一个请求");
+        Ended(_, Outcome::Timeout) => { rank: Minor, text: ("see a request time out", "有一个请求超时") }
+        Ended(_, outcome) => {
+            rank: Detail, text: ("get the answer “{}”", "得到答复“{}”", BalancingLesson::reply(outcome, lang)),
+        }
+        Closed(id, Outcome::Served) => {
+            rank: Detail, text: ("passes S{id}'s answer on to the user", "把 S{id} 的答复转给用户"),
+        }
+        Closed(id, Outcome::Timeout) => {
+            rank: Minor, text: ("gives up waiting for S{id} to answer a request", "不再等待 S{id} 答复一个请求"),
+        }
+        Closed(id, Outcome::Busy) => {
+            rank: Minor, text: ("loses a request to S{id}'s full queue", "有一个请求因 S{id} 的队列已满而失败"),
+        }
+        Closed(id, Outcome::NoDatabase) => {
+            rank: Minor,
+            text: (
+                "learns that an order failed at S{id} for lack of the database",
+                "得知一个订单因 S{id} 等不到数据库而失败",
+            ),
+        }
+        Closed(id, _) => {
+            rank: Minor,
+            text: ("gets an error from S{id} and passes it on to the user", "收到 S{id} 的错误，并把它转给用户"),
+        }
+        Down(id) => {
+            rank: Major, text: ("marks S{id} down for failing its probes", "因探测失败而把 S{id} 标记为下线"),
+            timeline_mark: Role, history_label: ("marks down", "标记下线"),
+        }
+        Ejected(id, span) => {
+            rank: Major,
+            text: (
+                "ejects S{id} for {} s after a series of failed requests",
+                "因请求连续失败而把 S{id} 摘除 {} 秒",
+                span.0 / 1_000_000,
+            ),
+            timeline_mark: Role, history_label: ("ejects", "摘除"),
+        }
+        Returned(id) => {
+            rank: Major, text: ("counts S{id} as healthy again", "重新把 S{id} 视为健康"),
+            timeline_mark: Role, history_label: ("takes back", "重新启用"),
+        }
+        Ramped(id) => {
+            rank: Minor,
+            text: ("ends S{id}'s slow start and gives it its full weight", "结束 S{id} 的慢启动，恢复它的全部权重"),
+            timeline_mark: Role,
+        }
+        Panic(true) => {
+            rank: Major,
+            text: (
+                "has too few usable servers, so it panics and ignores its checks",
+                "因可用服务器太少而进入恐慌模式，不再理会检查结果",
+            ),
+            timeline_mark: Role,
+            history_label: ("panic mode", "恐慌模式"),
+            begins_state: ("ignores its checks", "不理会检查"),
+            tint: Tint(1),
+        }
+        Panic(false) => {
+            rank: Major, text: ("leaves panic mode and heeds its checks again", "退出恐慌模式，重新听从检查结果"),
+            timeline_mark: Role, ends_state: true,
+        }
+        NoServer => {
+            rank: Major, text: ("has no usable server and refuses a request", "没有可用的服务器，拒绝了一个请求"),
+        }
     }}
 }
 

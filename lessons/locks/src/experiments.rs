@@ -15,18 +15,22 @@ use kit::sweep::{Formula, axis, lines, wrong};
 pub static EXPERIMENTS: [Experiment; 6] = [PAUSE, DELAY, DRIFT, LIMIT, NOBODY, HERD];
 
 #[rustfmt::skip]
-const TTL: Param = param!("ttl_ms", 1_000..=60_000 "ms", 10_000, "Lease length T", "租约时长 T",
-    "The holder renews after each third.", "持有者每过三分之一就续期一次。");
+const TTL: Param = param!("ttl_ms", 1_000..=60_000 "ms", default: 10_000,
+    label: ("Lease length T", "租约时长 T"),
+    help: ("The holder renews after each third.", "持有者每过三分之一就续期一次。"));
 static OF_PAUSE: [Param; 1] = [TTL];
 #[rustfmt::skip]
-static OF_DELAY: [Param; 2] = [TTL, param!("write_ms", 100..=60_000 "ms", 5_000, "Mean delay w of the write", "写入的平均延迟 w",
-    "The delay is exponentially distributed.", "延迟服从指数分布。")];
+static OF_DELAY: [Param; 2] = [TTL, param!("write_ms", 100..=60_000 "ms", default: 5_000,
+    label: ("Mean delay w of the write", "写入的平均延迟 w"),
+    help: ("The delay is exponentially distributed.", "延迟服从指数分布。"))];
 #[rustfmt::skip]
-static OF_DRIFT: [Param; 2] = [TTL, param!("latency_ms", 1..=90 "ms", 20, "Message delay d", "消息延迟 d",
-    "Every message takes this long.", "每条消息都耗时这么久。")];
+static OF_DRIFT: [Param; 2] = [TTL, param!("latency_ms", 1..=90 "ms", default: 20,
+    label: ("Message delay d", "消息延迟 d"),
+    help: ("Every message takes this long.", "每条消息都耗时这么久。"))];
 #[rustfmt::skip]
-static OF_NOBODY: [Param; 1] = [param!("servers", one of [3, 5, 7], 5, "Servers N", "服务器数 N",
-    "A worker needs more than half of them.", "工作节点需要得到其中半数以上的同意。")];
+static OF_NOBODY: [Param; 1] = [param!("servers", one of [3, 5, 7], default: 5,
+    label: ("Servers N", "服务器数 N"),
+    help: ("A worker needs more than half of them.", "工作节点需要得到其中半数以上的同意。"))];
 
 /// The colours of the first and second series.
 const TINTS: [Tint; 2] = [Tint(5), Tint(3)];

@@ -13,76 +13,139 @@ static ABOUT: About =
     };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-token" "The storage ignores tokens" "存储不检查令牌"
-        ["ttl_ms" = 1_000] breaks "no-stale-access" in 500, shown ["ttl_ms" = 10_000] by 1;
-    "writes-only" "Only writes carry a token" "只有写入携带令牌"
-        ["ttl_ms" = 1_000] breaks "no-lost-update" in 500, shown ["ttl_ms" = 10_000] by 1;
-    "lease-from-reply" "Counts the lease from the reply" "从收到答复起计算租约"
-        ["ttl_ms" = 1_000] breaks "exclusion" in 500, shown ["ttl_ms" = 10_000] by 1;
-    "release-unchecked" "Releases any holder's lock" "释放时不核对持有者"
-        [] breaks "exclusion" in 100, shown [] by 1;
-    "no-recheck" "Takes the lock when woken" "被唤醒就直接持锁"
-        ["mode" = "queue"] breaks "exclusion" in 100, shown [] by 1;
-    "no-guid" "A retry queues twice" "重试导致重复排队"
-        ["mode" = "queue"] breaks "served" in 100, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoToken => {
+        id: "no-token",
+        label: ("The storage ignores tokens", "存储不检查令牌"),
+        settings: ["ttl_ms" = 1_000],
+        breaks: "no-stale-access",
+        found_within_runs: 500,
+        example_settings: ["ttl_ms" = 10_000],
+        example_seed: 1,
+    }
+    Variant::WritesOnly => {
+        id: "writes-only",
+        label: ("Only writes carry a token", "只有写入携带令牌"),
+        settings: ["ttl_ms" = 1_000],
+        breaks: "no-lost-update",
+        found_within_runs: 500,
+        example_settings: ["ttl_ms" = 10_000],
+        example_seed: 1,
+    }
+    Variant::LeaseFromReply => {
+        id: "lease-from-reply",
+        label: ("Counts the lease from the reply", "从收到答复起计算租约"),
+        settings: ["ttl_ms" = 1_000],
+        breaks: "exclusion",
+        found_within_runs: 500,
+        example_settings: ["ttl_ms" = 10_000],
+        example_seed: 1,
+    }
+    Variant::ReleaseUnchecked => {
+        id: "release-unchecked",
+        label: ("Releases any holder's lock", "释放时不核对持有者"),
+        breaks: "exclusion",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoRecheck => {
+        id: "no-recheck",
+        label: ("Takes the lock when woken", "被唤醒就直接持锁"),
+        settings: ["mode" = "queue"],
+        breaks: "exclusion",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoGuid => {
+        id: "no-guid",
+        label: ("A retry queues twice", "重试导致重复排队"),
+        settings: ["mode" = "queue"],
+        breaks: "served",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
 }
 
 built! {
-    "fence" in ["ttl_ms" = 1_000, "check" = "off"] {
-        Wrong "equal" Variant::RefusesEqual;
-        Needed "lower" Variant::NoToken;
-        Wrong "higher" Variant::RefusesHigher;
-        Needed "read" Variant::WritesOnly;
-        Idle "known" Variant::ReadRequired;
+    rule "fence", search_settings: ["ttl_ms" = 1_000, "check" = "off"] {
+        line "equal" => { role: Wrong, if_included: Variant::RefusesEqual }
+        line "lower" => { role: Needed, if_left_out: Variant::NoToken }
+        line "higher" => { role: Wrong, if_included: Variant::RefusesHigher }
+        line "read" => { role: Needed, if_left_out: Variant::WritesOnly }
+        line "known" => { role: Idle, if_included: Variant::ReadRequired }
     }
-    "queue" {
-        Needed "guid" Variant::NoGuid;
-        Idle "search" Variant::SearchesList;
-        Wrong "first" Variant::WatchesFirst;
-        Needed "again" Variant::NoRecheck;
+    rule "queue" {
+        line "guid" => { role: Needed, if_left_out: Variant::NoGuid }
+        line "search" => { role: Idle, if_included: Variant::SearchesList }
+        line "first" => { role: Wrong, if_included: Variant::WatchesFirst }
+        line "again" => { role: Needed, if_left_out: Variant::NoRecheck }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 14] = [
-    param!("mode", among [
-        "lease" "Lease" "租约",
-        "queue" "Queue (ZooKeeper)" "队列（ZooKeeper）",
-        "redlock" "Redlock" "Redlock",
-    ], "lease", "Algorithm", "算法",
-        "One service grants the lock, or a majority of five servers does.", "锁由一个服务授予，或由五台服务器中的多数授予。"),
-    param!("workers", 2..=5, 3, "Workers", "工作节点数",
-        "Each worker runs one job at a time.", "每个工作节点一次只执行一个作业。"),
+    param!("mode",
+        among [
+            "lease" => ("Lease", "租约"),
+            "queue" => ("Queue (ZooKeeper)", "队列（ZooKeeper）"),
+            "redlock" => ("Redlock", "Redlock"),
+        ],
+        default: "lease",
+        label: ("Algorithm", "算法"),
+        help: (
+            "One service grants the lock, or a majority of five servers does.",
+            "锁由一个服务授予，或由五台服务器中的多数授予。",
+        )),
+    param!("workers", 2..=5, default: 3,
+        label: ("Workers", "工作节点数"),
+        help: ("Each worker runs one job at a time.", "每个工作节点一次只执行一个作业。")),
     param!("variant", variants VARIANTS,
-        "Removes one rule to show its purpose.", "去掉一条规则，看看它的作用。"),
-    param!("ttl_ms", 500..=60_000 "ms", 10_000, "Lease length", "租约时长",
-        "The queue limits this to between 4 and 40 seconds.", "队列会把它限制在 4 至 40 秒之间。"),
-    param!("fence", among [
-        "token" "The token, if any" "令牌（如果有）",
-        "stamp" "The last reader's stamp" "最后读取者的标记",
-        "none" "Nothing" "不检查",
-    ], "token", "The storage checks", "存储检查",
-        "Redlock has no tokens, so only a stamp protects its data.", "Redlock 没有令牌，只能靠标记保护数据。"),
-    param!("check", flag, 1, "Check the lease before writing", "写入前检查租约",
-        "The write follows 100 ms after the check.", "检查之后 100 毫秒发出写入。"),
-    param!("watch", among [
-        "predecessor" "Their predecessor" "各自的前驱",
-        "all" "The holder" "持有者",
-    ], "predecessor", "Waiters watch", "等待者监视",
-        "Only for the queue.", "仅用于队列。"),
-    param!("lock_delay_ms", 0..=60_000 "ms", 0, "Lock delay", "锁延迟",
-        "Only for the lease: an expired lock stays blocked this long.", "仅用于租约：到期的锁在这段时间内不再授予。"),
-    param!("restart_delay_ms", 0..=60_000 "ms", 0, "Restart delay", "重启延迟",
-        "Only for Redlock: a restarted server refuses requests this long.", "仅用于 Redlock：服务器重启后在这段时间内拒绝请求。"),
-    param!("think_ms", 0..=5_000 "ms", 400, "Length of a short job", "短作业时长",
-        "The holder computes this long after its read.", "持有者读取之后计算这么久。"),
-    param!("work_every_ms", 0..=60_000 "ms", 0, "Rest between automatic jobs", "自动作业的间隔",
-        "Zero: a job starts only when you request it.", "0 表示只在你要求时才开始作业。"),
-    param!(latency 1..=100, 20),
+        help: ("Removes one rule to show its purpose.", "去掉一条规则，看看它的作用。")),
+    param!("ttl_ms", 500..=60_000 "ms", default: 10_000,
+        label: ("Lease length", "租约时长"),
+        help: ("The queue limits this to between 4 and 40 seconds.", "队列会把它限制在 4 至 40 秒之间。")),
+    param!("fence",
+        among [
+            "token" => ("The token, if any", "令牌（如果有）"),
+            "stamp" => ("The last reader's stamp", "最后读取者的标记"),
+            "none" => ("Nothing", "不检查"),
+        ],
+        default: "token",
+        label: ("The storage checks", "存储检查"),
+        help: ("Redlock has no tokens, so only a stamp protects its data.", "Redlock 没有令牌，只能靠标记保护数据。")),
+    param!("check", flag, default: 1,
+        label: ("Check the lease before writing", "写入前检查租约"),
+        help: ("The write follows 100 ms after the check.", "检查之后 100 毫秒发出写入。")),
+    param!("watch",
+        among ["predecessor" => ("Their predecessor", "各自的前驱"), "all" => ("The holder", "持有者")],
+        default: "predecessor",
+        label: ("Waiters watch", "等待者监视"),
+        help: ("Only for the queue.", "仅用于队列。")),
+    param!("lock_delay_ms", 0..=60_000 "ms", default: 0,
+        label: ("Lock delay", "锁延迟"),
+        help: (
+            "Only for the lease: an expired lock stays blocked this long.",
+            "仅用于租约：到期的锁在这段时间内不再授予。",
+        )),
+    param!("restart_delay_ms", 0..=60_000 "ms", default: 0,
+        label: ("Restart delay", "重启延迟"),
+        help: (
+            "Only for Redlock: a restarted server refuses requests this long.",
+            "仅用于 Redlock：服务器重启后在这段时间内拒绝请求。",
+        )),
+    param!("think_ms", 0..=5_000 "ms", default: 400,
+        label: ("Length of a short job", "短作业时长"),
+        help: ("The holder computes this long after its read.", "持有者读取之后计算这么久。")),
+    param!("work_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Rest between automatic jobs", "自动作业的间隔"),
+        help: ("Zero: a job starts only when you request it.", "0 表示只在你要求时才开始作业。")),
+    param!(latency 1..=100, default: 20),
     param!("rule", built of RULES),
-    param!(edition "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not.",
-        "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。"),
+    param!(edition,
+        help: (
+            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not.",
+            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。",
+        )),
 ];
 
 impl Lesson for This {
@@ -128,7 +191,7 @@ impl Lesson for This {
             fence: chosen.place("fence", &[usual.fence, Fence::Stamp, Fence::None]),
             checks: chosen.is_on("check"),
             herd: chosen.place("watch", &[false, true]),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
             first_edition: params.is_first_edition(&PARAMS),
             ..usual
         }

@@ -91,5 +91,5 @@ fn of_first(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
 }
 
 fn of_workers(seen: &Seen<'_, Locks>, is: fn(&Worker) -> bool, fact: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(workers(seen.world, is).collect(), fact))
+    seen.once_card_reached(Subject::Facts(workers(seen.world, is).collect(), fact))
 }

@@ -12,44 +12,44 @@ use kit::{checklist, crashed, mistake, noted, task, when_remembered};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Locks>> {
     vec![
-        task!("late-write", ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
+        task!("late-write", settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
             milestone once noted(step, |_, note| matches!(note, Note::Decided(true)))
                 => ("a holder checks its lease, and decides to write", "持有者检查租约后决定写入");
             milestone is_overtaken(world)
                 => ("S accepts a newer token before a holder's write arrives", "持有者的写入到达之前，S 接受了更新的令牌");
             late_write(world, step).is_some() => ("S refuses that write", "S 拒绝这次写入");
         }),
-        task!("slow-wire", ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
+        task!("slow-wire", settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
             never matches!(fault(step), Some((_, NodeFault::Pause)))
                 => ("no node has been paused in this run", "这次运行中没有节点被暂停过");
             milestone is_overtaken(world)
                 => ("S accepts a newer token before a holder's write arrives", "持有者的写入到达之前，S 接受了更新的令牌");
             late_write(world, step).is_some() => ("S refuses that write", "S 拒绝这次写入");
         }),
-        task!("two-believe", ["variant" = "none", "mode" = "lease"], |world, step| {
+        task!("two-believe", settings: ["variant" = "none", "mode" = "lease"], |world, step| {
             milestone world.ids().any(|id| believes(world, id)) => ("a worker holds the lock", "有工作节点持有锁");
             milestone has_false_holder(world)
                 => ("a worker trusts a lock that it has lost (a false holder)", "有工作节点已失去锁，却仍然信任它（误认持锁）");
             two_believe(world, step).is_some() => ("two workers trust their leases at once", "两个工作节点同时信任各自的租约");
         }),
-        task!("herd", ["variant" = "none", "mode" = "queue", "watch" = "all", "workers" = 5], |world, step| {
+        task!("herd", settings: ["variant" = "none", "mode" = "queue", "watch" = "all", "workers" = 5], |world, step| {
             milestone watches(world).len() >= 4
                 => ("four workers watch the holder: {} now", "四个节点监视持有者：现有 {} 个", watches(world).len());
             herd(step, 4).is_some() => ("the holder's entry is deleted, which wakes them all", "持有者的条目被删除，它们全被唤醒");
         }),
-        task!("redlock-clock", ["variant" = "none", "mode" = "redlock"], |world, step| {
+        task!("redlock-clock", settings: ["variant" = "none", "mode" = "redlock"], |world, step| {
             once jumped(world, step) => ("a server's clock jumps ahead", "有服务器的时钟向前跳变");
             milestone has_false_holder(world)
                 => ("a worker trusts a lock that it has lost (a false holder)", "有工作节点已失去锁，却仍然信任它（误认持锁）");
             two_believe(world, step).is_some() => ("two workers trust their leases at once", "两个工作节点同时信任各自的租约");
         }),
-        task!("redlock-amnesia", ["variant" = "none", "mode" = "redlock", "restart_delay_ms" = 0], |world, step| {
+        task!("redlock-amnesia", settings: ["variant" = "none", "mode" = "redlock", "restart_delay_ms" = 0], |world, step| {
             once forgot(world, step) => ("a server restarts", "有服务器重启");
             milestone has_false_holder(world)
                 => ("a worker trusts a lock that it has lost (a false holder)", "有工作节点已失去锁，却仍然信任它（误认持锁）");
             two_believe(world, step).is_some() => ("two workers trust their leases at once", "两个工作节点同时信任各自的租约");
         }),
-        task!("redlock-pause", ["variant" = "none", "mode" = "redlock", "fence" = "token", "check" = "on"], |world, step| {
+        task!("redlock-pause", settings: ["variant" = "none", "mode" = "redlock", "fence" = "token", "check" = "on"], |world, step| {
             never breaks_timing(world, step) => (
                 "no server has restarted, no clock has jumped or drifted, and no lease was ended by hand",
                 "没有服务器重启，时钟没有跳变或漂移，也没有手动结束租约"
@@ -58,33 +58,33 @@ pub fn tasks() -> Vec<Task<Locks>> {
                 => ("a holder's keys expire during its job", "持有者的键在作业期间到期");
             lost_update(world, step).is_some() => ("S accepts an outdated write", "S 接受了过时的写入");
         }),
-        task!("break-token", ["variant" = "no-token", "mode" = "lease", "fence" = "token"], breaks "no-stale-access"),
-        task!("break-reads", ["variant" = "writes-only", "mode" = "lease", "fence" = "token"], breaks "no-lost-update"),
-        task!("break-lease", ["variant" = "lease-from-reply", "mode" = "lease"], breaks "exclusion"),
-        task!("break-release", ["variant" = "release-unchecked", "mode" = "lease"], breaks "exclusion"),
-        task!("break-recheck", ["variant" = "no-recheck", "mode" = "queue"], breaks "exclusion"),
-        task!("break-guid", ["variant" = "no-guid", "mode" = "queue", "ttl_ms" = 10_000], |world, _| {
+        task!("break-token", settings: ["variant" = "no-token", "mode" = "lease", "fence" = "token"], breaks "no-stale-access"),
+        task!("break-reads", settings: ["variant" = "writes-only", "mode" = "lease", "fence" = "token"], breaks "no-lost-update"),
+        task!("break-lease", settings: ["variant" = "lease-from-reply", "mode" = "lease"], breaks "exclusion"),
+        task!("break-release", settings: ["variant" = "release-unchecked", "mode" = "lease"], breaks "exclusion"),
+        task!("break-recheck", settings: ["variant" = "no-recheck", "mode" = "queue"], breaks "exclusion"),
+        task!("break-guid", settings: ["variant" = "no-guid", "mode" = "queue", "ttl_ms" = 10_000], |world, _| {
             milestone !book(world).entries.is_empty() => ("a worker's entry is first in the queue", "有工作节点的条目排在队首");
             is_behind_itself(world) => ("the same job has a second entry behind it", "同一个作业还有第二个条目排在后面");
             lasts Micros::from_s(11);
         }),
-        task!("build-fence", ["rule" = "fence", "variant" = "none", "mode" = "lease", "fence" = "token"], succeeds()),
-        task!("build-queue", ["rule" = "queue", "variant" = "none", "mode" = "queue", "watch" = "predecessor"], succeeds()),
+        task!("build-fence", settings: ["rule" = "fence", "variant" = "none", "mode" = "lease", "fence" = "token"], succeeds()),
+        task!("build-queue", settings: ["rule" = "queue", "variant" = "none", "mode" = "queue", "watch" = "predecessor"], succeeds()),
     ]
 }
 
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Locks>> {
     vec![
-        mistake!("check-first", "late-write", [], |world, step| late_write(world, step).is_some()),
-        mistake!("holder-knows", "holder-knows", [], |_, step| noted(step, |_, note| matches!(note, Note::Lost))),
-        mistake!("skew", "skew", [], |world, step| added(world, step) && is_skewed(world)),
-        mistake!("writes-suffice", "break-reads", ["variant" = "writes-only"], breaks "no-lost-update"),
-        mistake!("early-pause", "redlock-pause.tempting", ["mode" = "redlock"],
+        mistake!("check-first", script: "late-write", settings: [], |world, step| late_write(world, step).is_some()),
+        mistake!("holder-knows", script: "holder-knows", settings: [], |_, step| noted(step, |_, note| matches!(note, Note::Lost))),
+        mistake!("skew", script: "skew", settings: [], |world, step| added(world, step) && is_skewed(world)),
+        mistake!("writes-suffice", script: "break-reads", settings: ["variant" = "writes-only"], breaks "no-lost-update"),
+        mistake!("early-pause", script: "redlock-pause.tempting", settings: ["mode" = "redlock"],
             |_, step| noted(step, |_, note| matches!(note, Note::TooLate))),
-        mistake!("my-turn", "break-recheck", ["variant" = "no-recheck", "mode" = "queue"], breaks "in-turn"),
-        mistake!("thread-lock", "thread-lock", [], when_remembered(succeeds_after_crash)),
-        mistake!("consensus", "break-token", ["variant" = "no-token"], breaks "no-lost-update"),
+        mistake!("my-turn", script: "break-recheck", settings: ["variant" = "no-recheck", "mode" = "queue"], breaks "in-turn"),
+        mistake!("thread-lock", script: "thread-lock", settings: [], when_remembered(succeeds_after_crash)),
+        mistake!("consensus", script: "break-token", settings: ["variant" = "no-token"], breaks "no-lost-update"),
     ]
 }
 

@@ -11,7 +11,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{arc, joined, row, row_if};
+use kit::{arc, disk_row, joined, memory_row, row_if};
 
 const COLUMNS: &[Column] = &[Column::fact("key", ("key", "键"))];
 
@@ -97,9 +97,9 @@ fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec
     let number = |label, value: u64, durable| row_if(label, (value > 0).then_some(value), durable);
     let mut rows = Vec::new();
     if id == locks.storage() {
-        rows.push(row(lang.pick("value", "数值"), disk.store.value.to_string(), true));
+        rows.push(disk_row(lang.pick("value", "数值"), disk.store.value.to_string()));
         rows.push(number(lang.pick("highest token", "最大令牌"), disk.store.highest, true));
-        rows.extend(disk.store.stamp.map(|stamp| row(lang.pick("stamp", "标记"), name(world, stamp.worker), true)));
+        rows.extend(disk.store.stamp.map(|stamp| disk_row(lang.pick("stamp", "标记"), name(world, stamp.worker))));
     } else if id > locks.storage() {
         rows.push(number(lang.pick("attempt", "尝试编号"), disk.attempt, true));
     } else {
@@ -111,13 +111,13 @@ fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec
         }
         if locks.mode == Mode::Queue {
             let entries = disk.book.entries.iter().map(|entry| entry_name(entry.token));
-            rows.push(row(lang.pick("queue", "队列"), joined(entries, " "), true));
+            rows.push(disk_row(lang.pick("queue", "队列"), joined(entries, " ")));
         }
     }
     if let Some(Node::Worker(node)) = &slot.node {
         let left = node.until - slot.clock.monotonic(world.now());
         let has_lease = node.phase >= Phase::Queued;
-        rows.push(row(lang.pick("job", "作业"), phase(node.phase, lang).to_owned(), false));
+        rows.push(memory_row(lang.pick("job", "作业"), phase(node.phase, lang).to_owned()));
         rows.push(number(lang.pick("token", "令牌"), node.token, false));
         rows.push(row_if(lang.pick("lease left", "租约剩余"), has_lease.then(|| left.to_string()), false));
     }

@@ -152,8 +152,9 @@ static CARRIED_THEORY: [Theory; 2] = [
 #[rustfmt::skip]
 static BACKUP_PARAMS: [Param; 2] = [
     sweep::FINE,
-    param!("hybrid", flag, 0, "Compare with hybrid time", "与混合时间比较",
-        "Adds a line for backups that select entries by hybrid time.", "增加一条线：按混合时间选取日志的备份。"),
+    param!("hybrid", flag, default: 0,
+        label: ("Compare with hybrid time", "与混合时间比较"),
+        help: ("Adds a line for backups that select entries by hybrid time.", "增加一条线：按混合时间选取日志的备份。")),
 ];
 
 /// The mean time between two payments, and the time up to which the backup has the entries.
@@ -210,7 +211,7 @@ static DOUBLED_THEORY: [Theory; 2] = [
 const DEVIATION: Axis = sweep::axis(Text::new("Standard deviation of a clock", "时钟误差的标准差"), "ms");
 
 fn measured(_: &Params) -> Vec<Series> {
-    vec![sweep::line(Text::new("measured", "实测"), 5)]
+    vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
 /// The experiments.
@@ -270,7 +271,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         series: |params| {
             let mut lines = measured(params);
             if params.is_on(&BACKUP_PARAMS, "hybrid") {
-                lines.push(sweep::line(Text::new("by hybrid time", "按混合时间"), 3));
+                lines.push(Series { label: Text::new("by hybrid time", "按混合时间"), tint: Tint(3) });
             }
             lines
         },

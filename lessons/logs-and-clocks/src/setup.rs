@@ -19,64 +19,117 @@ pub static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "receive-ignored" "Ignores the number in payments" "忽略付款带来的计数"
-        [] breaks "causes-first" in 100, shown [] by 0;
-    "restart-forgets" "Forgets its count in a crash" "崩溃后忘记计数"
-        [] breaks "causes-first" in 100, shown [] by 0;
-    "vector-pruned" "Sends shortened vectors" "只发送截短的向量"
-        [] breaks "vector-exact" in 100, shown [] by 0;
-    "sends-once" "Sends each entry only once" "每个日志条目只发送一次"
-        [] breaks "complete" in 100, shown [] by 0;
-    "equal-not-counted" "Does not count equal times" "时间相同时不计数"
-        ["mode" = "hybrid"] breaks "hybrid-first" in 100, shown [] by 0;
-    "believes-all" "Believes every clock" "相信任何时钟"
-        ["mode" = "hybrid"] breaks "near" in 100, shown [] by 0;
-    "cut-by-own-wall" "Takes snapshots by wall clocks" "按各自的时钟做快照"
-        ["mode" = "backup"] breaks "cut-consistent" in 100, shown [] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::ReceiveIgnored => {
+        id: "receive-ignored",
+        label: ("Ignores the number in payments", "忽略付款带来的计数"),
+        breaks: "causes-first",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::RestartForgets => {
+        id: "restart-forgets",
+        label: ("Forgets its count in a crash", "崩溃后忘记计数"),
+        breaks: "causes-first",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::VectorPruned => {
+        id: "vector-pruned",
+        label: ("Sends shortened vectors", "只发送截短的向量"),
+        breaks: "vector-exact",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::SendsOnce => {
+        id: "sends-once",
+        label: ("Sends each entry only once", "每个日志条目只发送一次"),
+        breaks: "complete",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::EqualNotCounted => {
+        id: "equal-not-counted",
+        label: ("Does not count equal times", "时间相同时不计数"),
+        settings: ["mode" = "hybrid"],
+        breaks: "hybrid-first",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::BelievesAll => {
+        id: "believes-all",
+        label: ("Believes every clock", "相信任何时钟"),
+        settings: ["mode" = "hybrid"],
+        breaks: "near",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::CutByOwnWall => {
+        id: "cut-by-own-wall",
+        label: ("Takes snapshots by wall clocks", "按各自的时钟做快照"),
+        settings: ["mode" = "backup"],
+        breaks: "cut-consistent",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
 }
 
 built! {
-    "count" {
-        Wrong "payments" Variant::PaymentsOnly;
-        Needed "larger" Variant::ReceiveIgnored;
-        Idle "equal" Variant::KeepsEqual;
-        Needed "disk" Variant::RestartForgets;
-        Wrong "sender" Variant::TakesSenders;
-        Needed "receipt" Variant::ReceiptUncounted;
+    rule "count" {
+        line "payments" => { role: Wrong, if_included: Variant::PaymentsOnly }
+        line "larger" => { role: Needed, if_left_out: Variant::ReceiveIgnored }
+        line "equal" => { role: Idle, if_included: Variant::KeepsEqual }
+        line "disk" => { role: Needed, if_left_out: Variant::RestartForgets }
+        line "sender" => { role: Wrong, if_included: Variant::TakesSenders }
+        line "receipt" => { role: Needed, if_left_out: Variant::ReceiptUncounted }
     }
 }
 
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 8] = [
-    param!("mode", among [
-        "counters" "Counters" "计数器",
-        "hybrid" "Hybrid clocks" "混合时钟",
-        "backup" "Backups" "备份",
-    ], "counters", "About", "内容",
-        "Lamport times and vectors; times of day that respect causes; or backups that are made of the log.",
-        "Lamport 时间和向量；尊重因果的时刻；或者根据日志做出的备份。"),
-    param!("nodes", 2..=6, 3, "Banks", "银行数",
-        "They pay each other, and one collector puts their logs together. The full story needs at least three.",
-        "它们互相付款，由一个收集器汇总它们的日志。完整的讲解至少需要三家。"),
+    param!("mode",
+        among [
+            "counters" => ("Counters", "计数器"),
+            "hybrid" => ("Hybrid clocks", "混合时钟"),
+            "backup" => ("Backups", "备份"),
+        ],
+        default: "counters",
+        label: ("About", "内容"),
+        help: (
+            "Lamport times and vectors; times of day that respect causes; or backups that are made of the log.",
+            "Lamport 时间和向量；尊重因果的时刻；或者根据日志做出的备份。",
+        )),
+    param!("nodes", 2..=6, default: 3,
+        label: ("Banks", "银行数"),
+        help: (
+            "They pay each other, and one collector puts their logs together. The full story needs at least three.",
+            "它们互相付款，由一个收集器汇总它们的日志。完整的讲解至少需要三家。",
+        )),
     param!("variant", variants VARIANTS,
-        "Leaves out one rule, so that you can see what it is for.",
-        "去掉一条规则，看看它为何存在。"),
-    param!(latency 1..=1_000, 20),
-    param!("bound_ms", 0..=60_000 "ms", 500, "Hybrid: bound", "混合时钟：上限",
-        "A bank refuses payments whose time is further ahead of its own clock.",
-        "付款的时间如果比银行自己的时钟超前更多，就会被拒绝。"),
+        help: ("Leaves out one rule, so that you can see what it is for.", "去掉一条规则，看看它为何存在。")),
+    param!(latency 1..=1_000, default: 20),
+    param!("bound_ms", 0..=60_000 "ms", default: 500,
+        label: ("Hybrid: bound", "混合时钟：上限"),
+        help: (
+            "A bank refuses payments whose time is further ahead of its own clock.",
+            "付款的时间如果比银行自己的时钟超前更多，就会被拒绝。",
+        )),
     param!("rule", built of RULES),
-    param!("act_ms", 0..=5_000 "ms", 0, "Time between events, mean", "事件的平均间隔",
-        "Each bank pays or checks its books at random, until its log has 40 entries. Zero turns this off.",
-        "每家银行随机地付款或核对账目，直到日志达到 40 条。零表示关闭。"),
-    param!("story", among [
-        "skew" "From clock skew" "从时钟偏差讲起",
-        "rules" "Rule by rule" "逐条讲规则",
-    ], "skew", "Story", "故事",
-        "Which story is told about the counters. The banks behave the same in both.",
-        "用哪个故事讲计数器。两个故事中，银行的行为相同。"),
+    param!("act_ms", 0..=5_000 "ms", default: 0,
+        label: ("Time between events, mean", "事件的平均间隔"),
+        help: (
+            "Each bank pays or checks its books at random, until its log has 40 entries. Zero turns this off.",
+            "每家银行随机地付款或核对账目，直到日志达到 40 条。零表示关闭。",
+        )),
+    param!("story",
+        among ["skew" => ("From clock skew", "从时钟偏差讲起"), "rules" => ("Rule by rule", "逐条讲规则")],
+        default: "skew",
+        label: ("Story", "故事"),
+        help: (
+            "Which story is told about the counters. The banks behave the same in both.",
+            "用哪个故事讲计数器。两个故事中，银行的行为相同。",
+        )),
 ];
 
 impl Lesson for ClocksLesson {
@@ -105,7 +158,7 @@ impl Lesson for ClocksLesson {
             bound: is_hybrid.then(|| chosen.ms("bound_ms")),
             backs_up: chosen.get("mode") == 2,
             act_every: chosen.ms("act_ms"),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

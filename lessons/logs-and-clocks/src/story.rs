@@ -11,11 +11,11 @@ use crate::view::{clocks, collected, place_in_table};
 use crate::words::vector;
 use crate::{ClocksLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
-use engine::sim::{Input, NodeFault, NodeId, Record, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
-use kit::{ask, question, sent};
+use kit::{Question, ask, sent};
 
 type Script = kit::session::story::Script<Clocks>;
 type Card = kit::session::story::Card<Clocks>;
@@ -106,12 +106,12 @@ fn payment(seen: &Seen<'_, Clocks>) -> Option<Subject> {
 }
 
 fn at_banks(seen: &Seen<'_, Clocks>, fact: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().bank_ids().collect(), fact))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().collect(), fact))
 }
 
 /// An entry in the collector's table, or without one the line of the backup.
 fn place(seen: &Seen<'_, Clocks>, entry: Option<(NodeId, u32)>) -> Option<Subject> {
-    seen.at_end(place_in_table(seen.world, entry).unwrap_or(Subject::node(collector(seen))))
+    seen.once_card_reached(place_in_table(seen.world, entry).unwrap_or(Subject::node(collector(seen))))
 }
 
 fn first_entry(seen: &Seen<'_, Clocks>, bank: NodeId) -> Option<Subject> {
@@ -182,21 +182,19 @@ fn knows(world: &World<Clocks>, id: NodeId, of: NodeId) -> bool {
 
 /// The question which vector the receiver of a payment will write.
 fn vector_question(id: &'static str) -> Prediction<Clocks> {
-    question(
-        id,
-        |world, records| {
+    Question::<Clocks>::new(id)
+        .asked_when(|world, records| {
             let differ = |[a, b, c]: [Stamp; 3]| a != b && b != c && a != c;
             let is_payment = pays(records) && sorts_by(world, Order::Vector);
             is_payment && guesses(world).is_some_and(differ)
-        },
-        |world| {
+        })
+        .options(|world| {
             let guesses = guesses(world).into_iter().flatten();
             guesses.map(|guess| Text::same(vector(&guess))).collect()
-        },
-        next_vector,
-        5,
-        0,
-    )
+        })
+        .answer(next_vector)
+        .within(Micros::from_s(5))
+        .otherwise(0)
 }
 
 /// The ways a receiver could handle a payment's vector: count only the event itself, take the element-wise maximum,

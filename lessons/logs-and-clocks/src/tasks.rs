@@ -25,61 +25,61 @@ const LONG_US: u64 = 3_000_000;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Clocks>> {
     vec![
-        task!("time-travel", ["mode" = "counters", "variant" = "none"], |world, step| {
+        task!("time-travel", settings: ["mode" = "counters", "variant" = "none"], |world, step| {
             clocks_behind(world) == 0 => ("no clock is behind: {} now", "没有偏慢的时钟：现在是 {}", clocks_behind(world));
             sorts_by(world, Order::Clock) => ("L sorts by time", "L 按时间排序");
             lists_receipt(world, Standing::Early) => ("a receipt is listed before its payment", "一条收款排在对应的付款之前");
             has_collected(step) => ("L gets an entry while all this holds", "以上都成立时，L 收到一个条目");
         }),
-        task!("hole", ["mode" = "counters", "variant" = "none"], |world, _| {
+        task!("hole", settings: ["mode" = "counters", "variant" = "none"], |world, _| {
             milestone collected(world).is_some_and(|disk| disk.log.receipts() > 0) => ("L has a receipt", "L 有一条收款");
             lists_receipt(world, Standing::Orphan) => ("L lacks its payment", "L 没有对应的付款");
             lasts Micros::from_s(1);
         }),
-        task!("apart", ["mode" = "counters", "variant" = "none"], |world, step| {
+        task!("apart", settings: ["mode" = "counters", "variant" = "none"], |world, step| {
             milestone newest_pair(world, 0).is_some() => ("L's newest entry is concurrent with another", "L 的最新条目与另一条并发");
             concurrent_pair(world, step, APART).is_some() => ("their Lamport times differ by 3 or more", "两者的 Lamport 时间至少相差 3");
         }),
-        task!("all-know", ["mode" = "counters", "variant" = "none", "nodes" = 3], |world, _, it: Payments| {
+        task!("all-know", settings: ["mode" = "counters", "variant" = "none", "nodes" = 3], |world, _, it: Payments| {
             never it.count > PAYMENTS_MAX => ("at most 4 payments: {} now", "至多 4 次付款：现在是 {}", it.count);
             lacking(world, knows_all) == 0
                 => ("no bank has a 0 in its vector: {} now", "没有向量中含 0 的银行：现在是 {}", lacking(world, knows_all));
         }),
-        task!("break-receive", ["mode" = "counters", "variant" = "receive-ignored"], breaks "causes-first"),
-        task!("break-restart", ["mode" = "counters", "variant" = "restart-forgets"], breaks "causes-first"),
-        task!("carried", ["mode" = "hybrid", "variant" = "none", "bound_ms" = 500], |world, step| {
+        task!("break-receive", settings: ["mode" = "counters", "variant" = "receive-ignored"], breaks "causes-first"),
+        task!("break-restart", settings: ["mode" = "counters", "variant" = "restart-forgets"], breaks "causes-first"),
+        task!("carried", settings: ["mode" = "hybrid", "variant" = "none", "bound_ms" = 500], |world, step| {
             milestone most_ahead_us(world).is_some() => ("a bank whose clock is right writes an entry", "一家时钟准确的银行写下条目");
             writes_ahead(world, step, CARRIED_US) => (
                 "as it writes, its hybrid time is 300 ms or more ahead: {} now", "写下时，它的混合时间至少超前 300 ms：现在是 {}",
                 most_ahead_us(world).unwrap_or(0) / 1_000
             );
         }),
-        task!("break-bound", ["mode" = "hybrid", "variant" = "believes-all", "bound_ms" = 500], breaks "near"),
-        task!("too-much", ["mode" = "backup", "variant" = "none"], |world, step| {
+        task!("break-bound", settings: ["mode" = "hybrid", "variant" = "believes-all", "bound_ms" = 500], breaks "near"),
+        task!("too-much", settings: ["mode" = "backup", "variant" = "none"], |world, step| {
             milestone collected(world).is_some_and(|disk| disk.line > 0 || !disk.cut.is_empty()) => ("L makes a backup", "L 做出备份");
             may_change_backup(step) && excess(world) >= 2 * PAYMENT
                 => ("it holds 20 or more too much: {} now", "至少多出 20：现在是 {}", excess(world));
         }),
-        task!("break-vector", ["mode" = "counters", "variant" = "vector-pruned"], breaks "vector-exact"),
-        task!("break-once", ["mode" = "counters", "variant" = "sends-once"], |world, step| {
+        task!("break-vector", settings: ["mode" = "counters", "variant" = "vector-pruned"], breaks "vector-exact"),
+        task!("break-once", settings: ["mode" = "counters", "variant" = "sends-once"], |world, step| {
             milestone collected(world).is_some_and(|disk| !disk.log.is_empty()) => ("L has an entry of a bank", "L 有某家银行的一个条目");
             has_collected(step) && lacking(world, has_no_gap) > 0 => ("L lacks an earlier entry of that bank", "L 缺少这家银行更早的条目");
         }),
-        task!("break-equal", ["mode" = "hybrid", "variant" = "equal-not-counted", "bound_ms" = 500], breaks "hybrid-first"),
-        task!("drag", ["mode" = "hybrid", "variant" = "believes-all", "nodes" = 3], |world, _| {
+        task!("break-equal", settings: ["mode" = "hybrid", "variant" = "equal-not-counted", "bound_ms" = 500], breaks "hybrid-first"),
+        task!("drag", settings: ["mode" = "hybrid", "variant" = "believes-all", "nodes" = 3], |world, _| {
             wrong_clocks(world) == 1 => ("exactly one clock is wrong: {} now", "恰好一个时钟不准：现在是 {}", wrong_clocks(world));
             lacking(world, is_dragged) == 0 => (
                 "no bank's hybrid time is less than a minute ahead: {} now", "没有混合时间超前不足一分钟的银行：现在是 {}",
                 lacking(world, is_dragged)
             );
         }),
-        task!("impossible-past", ["mode" = "backup", "variant" = "none"], |world, step| {
+        task!("impossible-past", settings: ["mode" = "backup", "variant" = "none"], |world, step| {
             milestone once moves_cut(step) => ("L backs up a single bank", "L 单独备份某家银行");
             moves_cut(step) && collected(world).is_some_and(|disk| !is_consistent(&disk.log, &disk.cut))
                 => ("the resulting cut has a receipt without its payment", "所得的割集中有收款，却没有对应的付款");
         }),
-        task!("twice", ["mode" = "backup", "variant" = "cut-by-own-wall"], breaks "money"),
-        task!("build-count", ["rule" = "count", "mode" = "counters", "variant" = "none", "nodes" = 3], |world, step| {
+        task!("twice", settings: ["mode" = "backup", "variant" = "cut-by-own-wall"], breaks "money"),
+        task!("build-count", settings: ["rule" = "count", "mode" = "counters", "variant" = "none", "nodes" = 3], |world, step| {
             written(world, step).is_some_and(|entry| matches!(entry.event, Event::WasPaid { .. })) => ("a bank is paid", "一家银行收到付款");
         }),
     ]
@@ -89,17 +89,17 @@ pub fn tasks() -> Vec<Task<Clocks>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Clocks>> {
     vec![
-        mistake!("sort-by-time", "sort-by-time", [], kit::when(is_reversed)),
-        mistake!("smaller-is-earlier", "apart", [], solves "apart"),
-        mistake!("same-time", "same-time", [], |world, step| wrong_clocks(world) == 0 && relates(world, step, are_concurrent_and_far_apart)),
-        mistake!("first-come", "first-come", [], when_remembered(cause_came_late)),
-        mistake!("not-in-log", "hole", [], solves "hole"),
-        mistake!("own-harm", "own-harm", ["mode" = "hybrid", "variant" = "believes-all"], |world, step| {
+        mistake!("sort-by-time", script: "sort-by-time", settings: [], kit::when(is_reversed)),
+        mistake!("smaller-is-earlier", script: "apart", settings: [], solves "apart"),
+        mistake!("same-time", script: "same-time", settings: [], |world, step| wrong_clocks(world) == 0 && relates(world, step, are_concurrent_and_far_apart)),
+        mistake!("first-come", script: "first-come", settings: [], when_remembered(cause_came_late)),
+        mistake!("not-in-log", script: "hole", settings: [], solves "hole"),
+        mistake!("own-harm", script: "own-harm", settings: ["mode" = "hybrid", "variant" = "believes-all"], |world, step| {
             writes_ahead(world, step, HOUR_US / 2)
         }),
-        mistake!("same-moment", "same-moment", ["mode" = "backup"], |world, step| may_change_backup(step) && excess(world) >= PAYMENT),
-        mistake!("ntp-is-enough", "ntp-is-enough", ["latency_ms" = 1], kit::when(is_reversed)),
-        mistake!("log-shows-fault", "log-shows-fault", [], |world, _| {
+        mistake!("same-moment", script: "same-moment", settings: ["mode" = "backup"], |world, step| may_change_backup(step) && excess(world) >= PAYMENT),
+        mistake!("ntp-is-enough", script: "ntp-is-enough", settings: ["latency_ms" = 1], kit::when(is_reversed)),
+        mistake!("log-shows-fault", script: "log-shows-fault", settings: [], |world, _| {
             world.protocol().bank_ids().any(|bank| world.node(bank).is_none() && is_paid_unseen(world, bank))
         }),
     ]

@@ -147,18 +147,45 @@ impl Wording for ClocksLesson {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     kit::messages! { wanted, match message {
-        Payment { stamp, tells_hybrid: true, .. } => Data Asks "$" "receipt_stamp" ("pay {PAYMENT}", "付款 {PAYMENT}")
-            + {(hybrid(stamp.hybrid), STAMP)}, ("payment, hybrid time {}", "付款，混合时间 {}", hybrid(stamp.hybrid));
-        Payment { stamp, .. } => Data Asks "$" "receipt_stamp" ("pay · Lamport {}", "付款 · Lamport {}", stamp.time)
-            + {(vector(stamp), STAMP)}, ("payment, Lamport time {}, vector {}", "付款，Lamport 时间 {}，向量 {}", stamp.time, vector(stamp));
+        Payment { stamp, tells_hybrid: true, .. } => {
+            kind: Data, exchange: Asks, letters: "$", handler: "receipt_stamp",
+            label: ("pay {PAYMENT}", "付款 {PAYMENT}"), badge: (hybrid(stamp.hybrid), STAMP),
+            description: ("payment, hybrid time {}", "付款，混合时间 {}", hybrid(stamp.hybrid)),
+        }
+        Payment { stamp, .. } => {
+            kind: Data, exchange: Asks, letters: "$", handler: "receipt_stamp",
+            label: ("pay · Lamport {}", "付款 · Lamport {}", stamp.time), badge: (vector(stamp), STAMP),
+            description: (
+                "payment, Lamport time {}, vector {}",
+                "付款，Lamport 时间 {}，向量 {}",
+                stamp.time, vector(stamp),
+            ),
+        }
         // A copy of an entry leaves with every payment, and its words would cover the payment's.
-        Entries(all) if all.len() == 1 => Periodic Asks "E" "on_entries" ("log entry", "日志条目"), ("1 log entries", "1 个日志条目");
-        Entries(all) => Periodic Asks "E" "on_entries" ("{} log entries", "{} 个日志条目", all.len());
-        Confirmed(last) => Periodic Acks "ok" "on_confirmed" ("got it", "已收到"), ("entries up to {last} received", "前 {last} 个日志条目已收到");
-        Snapshot(at) => Control Asks "S" "answer_snapshot" ("snapshot", "快照") + {(hybrid(*at), STAMP)},
-            ("snapshot at {}", "在 {} 做快照", hybrid(*at));
-        Count(_, count) => Control Answers "#" "on_count" ("entries: {count}", "条目数：{count}"),
-            ("entries in the snapshot: {count}", "快照包含 {count} 个日志条目");
+        Entries(all) if all.len() == 1 => {
+            kind: Periodic, exchange: Asks, letters: "E", handler: "on_entries",
+            label: ("log entry", "日志条目"),
+            description: ("1 log entries", "1 个日志条目"),
+        }
+        Entries(all) => {
+            kind: Periodic, exchange: Asks, letters: "E", handler: "on_entries",
+            label: ("{} log entries", "{} 个日志条目", all.len()),
+        }
+        Confirmed(last) => {
+            kind: Periodic, exchange: Acks, letters: "ok", handler: "on_confirmed",
+            label: ("got it", "已收到"),
+            description: ("entries up to {last} received", "前 {last} 个日志条目已收到"),
+        }
+        Snapshot(at) => {
+            kind: Control, exchange: Asks, letters: "S", handler: "answer_snapshot",
+            label: ("snapshot", "快照"), badge: (hybrid(*at), STAMP),
+            description: ("snapshot at {}", "在 {} 做快照", hybrid(*at)),
+        }
+        Count(_, count) => {
+            kind: Control, exchange: Answers, letters: "#", handler: "on_count",
+            label: ("entries: {count}", "条目数：{count}"),
+            description: ("entries in the snapshot: {count}", "快照包含 {count} 个日志条目"),
+        }
     }}
 }
 
@@ -174,22 +201,61 @@ pub fn note(note: &Note, world: Option<&World<Clocks>>, lang: Lang) -> NoteRow {
         _ => String::new(),
     };
     kit::notes! { world, lang, match note {
-        Wrote { event: Event::Checked, .. } => Minor {wrote(world)}, mark Commit, moment "check" "核对";
-        Wrote { event: Event::Paid { .. }, .. } => Minor {wrote(world)}, mark Commit, moment "payment" "付款";
-        Wrote { .. } => Major {wrote(world)}, mark Commit, moment "receipt" "收款";
-        Refused { by, hybrid: at, clock_us } => Major ("refuses B{by}'s payment, stamped {}, as too far ahead of its own {}",
-            "拒绝 B{by} 的付款，因为 {} 比自己的时钟 {} 超前太多", hybrid(*at), time_of_day(*clock_us)), moment "refused" "拒收";
-        Collected { bank, entries } => Major ("collects {entries} more of B{bank}'s log entries", "收集到 B{bank} 的 {entries} 个新的日志条目");
-        BackedUp(1) => Major ("makes a backup of the first entry in its log", "根据日志的第一个条目做备份");
-        BackedUp(line) => Major ("makes a backup of the first {line} entries in its log", "根据前 {line} 个日志条目做备份");
-        SnapshotTaken => Major ("completes a snapshot of all banks", "完成所有银行的快照"), moment "snapshot" "快照";
-        CutMoved => Minor ("sets how many of a bank's entries the backup holds", "设定备份包含某家银行的多少个条目");
-        Compared(Comparison { entries: [(a, i), (b, j)], is_ordered: true }) => Major
-            ("finds that B{a}'s event {i} happened before B{b}'s event {j}", "判定 B{a} 的事件 {i} 先行发生于 B{b} 的事件 {j}");
-        Compared(Comparison { entries: [(a, i), (b, j)], .. }) => Major
-            ("finds that B{a}'s event {i} and B{b}'s event {j} are concurrent", "判定 B{a} 的事件 {i} 与 B{b} 的事件 {j} 并发");
-        Sorts(order) => Minor ("sorts the log by {}", "按{}给日志排序", sorted_by(*order, lang)),
-            begins ("by {}", "按{}排序", sorted_by(*order, lang)) {Tint(5)};
+        Wrote { event: Event::Checked, .. } => {
+            rank: Minor, text: {wrote(world)},
+            timeline_mark: Commit, history_label: ("check", "核对"),
+        }
+        Wrote { event: Event::Paid { .. }, .. } => {
+            rank: Minor, text: {wrote(world)},
+            timeline_mark: Commit, history_label: ("payment", "付款"),
+        }
+        Wrote { .. } => { rank: Major, text: {wrote(world)}, timeline_mark: Commit, history_label: ("receipt", "收款") }
+        Refused { by, hybrid: at, clock_us } => {
+            rank: Major,
+            text: (
+                "refuses B{by}'s payment, stamped {}, as too far ahead of its own {}",
+                "拒绝 B{by} 的付款，因为 {} 比自己的时钟 {} 超前太多",
+                hybrid(*at), time_of_day(*clock_us),
+            ),
+            history_label: ("refused", "拒收"),
+        }
+        Collected { bank, entries } => {
+            rank: Major,
+            text: ("collects {entries} more of B{bank}'s log entries", "收集到 B{bank} 的 {entries} 个新的日志条目"),
+        }
+        BackedUp(1) => {
+            rank: Major, text: ("makes a backup of the first entry in its log", "根据日志的第一个条目做备份"),
+        }
+        BackedUp(line) => {
+            rank: Major,
+            text: ("makes a backup of the first {line} entries in its log", "根据前 {line} 个日志条目做备份"),
+        }
+        SnapshotTaken => {
+            rank: Major, text: ("completes a snapshot of all banks", "完成所有银行的快照"),
+            history_label: ("snapshot", "快照"),
+        }
+        CutMoved => {
+            rank: Minor,
+            text: ("sets how many of a bank's entries the backup holds", "设定备份包含某家银行的多少个条目"),
+        }
+        Compared(Comparison { entries: [(a, i), (b, j)], is_ordered: true }) => {
+            rank: Major,
+            text: (
+                "finds that B{a}'s event {i} happened before B{b}'s event {j}",
+                "判定 B{a} 的事件 {i} 先行发生于 B{b} 的事件 {j}",
+            ),
+        }
+        Compared(Comparison { entries: [(a, i), (b, j)], .. }) => {
+            rank: Major,
+            text: (
+                "finds that B{a}'s event {i} and B{b}'s event {j} are concurrent",
+                "判定 B{a} 的事件 {i} 与 B{b} 的事件 {j} 并发",
+            ),
+        }
+        Sorts(order) => {
+            rank: Minor, text: ("sorts the log by {}", "按{}给日志排序", sorted_by(*order, lang)),
+            begins_state: ("by {}", "按{}排序", sorted_by(*order, lang)), tint: Tint(5),
+        }
     }}
 }
 

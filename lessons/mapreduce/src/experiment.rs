@@ -4,9 +4,10 @@ use crate::job::job;
 use crate::protocol::{COORDINATOR, MapReduce, Request, STRAGGLES, Variant};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, Random, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, curve, line};
+use kit::sweep::axis;
 use kit::{ask, param};
 
 /// The stream that chooses the stragglers, apart from those of the world.
@@ -14,10 +15,12 @@ const STRAGGLERS: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static SETTINGS: [Param; 2] = [
-    param!("slow_pct", 1..=30 "%", 10, "Share of stragglers (p)", "掉队者的比例（p）",
-        "Each worker is one with this probability.", "每个工作节点都以这个概率成为掉队者。"),
-    param!("slowdown", 2..=10, 5, "Times slower (s)", "慢的倍数（s）",
-        "A task takes one second, or on a straggler this many.", "任务用时一秒，在掉队者上则是这么多秒。"),
+    param!("slow_pct", 1..=30 "%", default: 10,
+        label: ("Share of stragglers (p)", "掉队者的比例（p）"),
+        help: ("Each worker is one with this probability.", "每个工作节点都以这个概率成为掉队者。")),
+    param!("slowdown", 2..=10, default: 5,
+        label: ("Times slower (s)", "慢的倍数（s）"),
+        help: ("A task takes one second, or on a straggler this many.", "任务用时一秒，在掉队者上则是这么多秒。")),
 ];
 
 #[rustfmt::skip]
@@ -29,14 +32,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &SETTINGS,
     points: |_| vec![1.0, 2.0, 5.0, 10.0, 20.0, 30.0],
     series: |_| vec![
-        line(Text::new("without backups", "没有备用尝试"), 5),
-        line(Text::new("with backups", "有备用尝试"), 3),
+        Series { label: Text::new("without backups", "没有备用尝试"), tint: Tint(5) },
+        Series { label: Text::new("with backups", "有备用尝试"), tint: Tint(3) },
     ],
     trial: seconds,
     summary: Summary::Mean,
     theory: &[
-        curve(Text::new("s − (s−1)(1−p)ⁿ", "s − (s−1)(1−p)ⁿ"), 5, 0, |params, n| Some(mean(params, n)[0])),
-        curve(Text::new("s − (s−2)(1−p²)ⁿ − (1−p)ⁿ", "s − (s−2)(1−p²)ⁿ − (1−p)ⁿ"), 3, 1, |params, n| Some(mean(params, n)[1])),
+        Theory { label: Text::new("s − (s−1)(1−p)ⁿ", "s − (s−1)(1−p)ⁿ"), tint: Tint(5), about: Some(0), value: |params, n| Some(mean(params, n)[0]) },
+        Theory { label: Text::new("s − (s−2)(1−p²)ⁿ − (1−p)ⁿ", "s − (s−2)(1−p²)ⁿ − (1−p)ⁿ"), tint: Tint(3), about: Some(1), value: |params, n| Some(mean(params, n)[1]) },
     ],
     trials: 300,
 }];

@@ -10,23 +10,23 @@ use kit::{Memory, crashed, mistake, task};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<MapReduce>> {
     vec![
-        task!("back", ["variant" = "none"], |world, step, it: Progress| {
+        task!("back", settings: ["variant" = "none"], |world, step, it: Progress| {
             never crashed(step) => ("no node crashes", "没有节点崩溃");
             milestone it.holders != 0 => ("a map is done", "有 Map 完成");
-            it.was_undone, lost has_ended(world) => ("it no longer counts as done", "它不再算作完成");
+            it.was_undone, impossible_if has_ended(world) => ("it no longer counts as done", "它不再算作完成");
         }),
-        task!("spared", ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
+        task!("spared", settings: ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
             never it.was_repeated => ("no task is repeated", "没有任务重做");
             milestone it.holders != 0 => ("a map is done", "有 Map 完成");
-            it.has_holder_crashed, lost it.has_ended => ("its worker crashes before the job ends", "它的工作节点在作业结束前崩溃");
+            it.has_holder_crashed, impossible_if it.has_ended => ("its worker crashes before the job ends", "它的工作节点在作业结束前崩溃");
             it.has_ended => ("the job ends", "作业结束");
         }),
-        task!("renames", ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
+        task!("renames", settings: ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
             milestone it.was_reduce_repeated => ("a reduce is repeated", "有 Reduce 重做");
             it.was_republished => ("both attempts rename their files", "两次尝试都重命名了自己的文件");
         }),
-        task!("miscount", ["variant" = "random-split", "backups" = "off"], breaks "result"),
-        task!("build-once", ["rule" = "once", "variant" = "none"], |_, _, it: Progress| {
+        task!("miscount", settings: ["variant" = "random-split", "backups" = "off"], breaks "result"),
+        task!("build-once", settings: ["rule" = "once", "variant" = "none"], |_, _, it: Progress| {
             it.has_ended => ("the job ends", "作业结束");
         }),
     ]
@@ -35,9 +35,9 @@ pub fn tasks() -> Vec<Task<MapReduce>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<MapReduce>> {
     vec![
-        mistake!("done-is-done", "back", [], solves "back"),
-        mistake!("runs-once", "renames", [], solves "renames"),
-        mistake!("any-function", "variant.random-split", ["variant" = "random-split"], breaks "result"),
+        mistake!("done-is-done", script: "back", settings: [], solves "back"),
+        mistake!("runs-once", script: "renames", settings: [], solves "renames"),
+        mistake!("any-function", script: "variant.random-split", settings: ["variant" = "random-split"], breaks "result"),
     ]
 }
 

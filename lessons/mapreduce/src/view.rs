@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Dot, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{row, talks};
+use kit::{disk_row, talks};
 
 const COLUMNS: &[Column] = &[
     Column::fact("task", ("task", "任务")),
@@ -23,12 +23,9 @@ impl Picture for MapReduceLesson {
         let protocol = Self::protocol(params);
         let (wide_px, tall_px) = if protocol.workers > 3 { (180.0, 90.0) } else { (200.0, 120.0) };
         let line = |nodes: Vec<NodeId>, edge: f64, y, wide_px, tall_px| {
-            Zone::new(
-                Form::Line,
-                nodes,
-                Spot::new([edge, y, 1.0 - edge, y], wide_px, 3),
-                Spot::new([0.0, y, 1.0, y], tall_px, 3),
-            )
+            Zone::of(Form::Line, nodes)
+                .on_laptop(Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(wide_px).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(tall_px).box_rows(3))
         };
         vec![
             line(vec![COORDINATOR, STORE], 0.15, 0.02, 240.0, 180.0),
@@ -88,7 +85,7 @@ fn coordinator_facts(protocol: &MapReduce, job: &Job, lang: Lang, facts: &mut No
     for (id, label, value) in rows {
         facts.show_as(label, Fact::words(id, label, value).on_disk());
     }
-    facts.inspect(|| [row(lang.pick("attempts started", "已启动的尝试数"), job.started.len().to_string(), true)]);
+    facts.inspect(|| [disk_row(lang.pick("attempts started", "已启动的尝试数"), job.started.len().to_string())]);
 }
 
 fn store_facts(world: &World<MapReduce>, lang: Lang, facts: &mut NodeFacts) {

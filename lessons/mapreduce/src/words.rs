@@ -50,15 +50,39 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Run { task, .. } => Control Asks "R" "on_run" ("run", "执行") + {chip(*task, lang)};
-        Done { task, .. } => Control Answers "D" "on_done" ("done", "完成") + {chip(*task, lang)};
-        Ping { .. } => Periodic Asks "P" "on_ping" ("ping", "探测");
-        Alive { .. } => Periodic Answers "ok" "on_alive" ("alive", "还在");
-        Fetch { map, .. } => Data Asks "F" "on_fetch" ("fetch output {}", "拉取输出 {}", map + 1);
-        Counts { counts: share, .. } => Data Answers "C" "on_counts" {kit::scene::Capsule::new(counts(*share, lang))};
-        Write { line, .. } => Data Asks "W" "on_write" ("write {}", "写入 {}", lines(&[*line], lang));
-        Rename { reduce, .. } => Vote Asks "N" "on_rename" ("rename to file {}", "重命名为文件 {}", reduce + 1);
-        Renamed { .. } => Vote Answers "Y" "on_renamed" ("renamed", "已重命名");
+        Run { task, .. } => {
+            kind: Control, exchange: Asks, letters: "R", handler: "on_run",
+            label: ("run", "执行"), badge: chip(*task, lang),
+        }
+        Done { task, .. } => {
+            kind: Control, exchange: Answers, letters: "D", handler: "on_done",
+            label: ("done", "完成"), badge: chip(*task, lang),
+        }
+        Ping { .. } => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_ping", label: ("ping", "探测") }
+        Alive { .. } => {
+            kind: Periodic, exchange: Answers, letters: "ok", handler: "on_alive",
+            label: ("alive", "还在"),
+        }
+        Fetch { map, .. } => {
+            kind: Data, exchange: Asks, letters: "F", handler: "on_fetch",
+            label: ("fetch output {}", "拉取输出 {}", map + 1),
+        }
+        Counts { counts: share, .. } => {
+            kind: Data, exchange: Answers, letters: "C", handler: "on_counts",
+            label: {kit::scene::Capsule::new(counts(*share, lang))},
+        }
+        Write { line, .. } => {
+            kind: Data, exchange: Asks, letters: "W", handler: "on_write",
+            label: ("write {}", "写入 {}", lines(&[*line], lang)),
+        }
+        Rename { reduce, .. } => {
+            kind: Vote, exchange: Asks, letters: "N", handler: "on_rename",
+            label: ("rename to file {}", "重命名为文件 {}", reduce + 1),
+        }
+        Renamed { .. } => {
+            kind: Vote, exchange: Answers, letters: "Y", handler: "on_renamed",
+            label: ("renamed", "已重命名"),
+        }
     }}
 }
 
@@ -66,24 +90,82 @@ pub fn note(note: &Note, world: Option<&World<MapReduce>>, lang: Lang) -> NoteRo
     use Note::*;
     let task = |task: &Task| name(*task, lang);
     kit::notes! { world, lang, match note {
-        Started(it, to) => Detail ("gives {} to W{}", "把 {} 交给 W{}", task(it), number(*to));
-        Repeated(it, to) => Major ("gives {} to W{} for another attempt", "把 {} 交给 W{} 重做", task(it), number(*to)), mark Role, moment "repeats" "重做";
-        BackedUp(it, to) => Major ("starts a backup attempt at {} on W{}", "为 {} 在 W{} 上启动备用尝试", task(it), number(*to)), mark Role, moment "backup" "备用";
-        Accepted(it, by) => Minor ("counts {} as done by W{}", "把 {} 记为已由 W{} 完成", task(it), number(*by)), mark Commit;
-        Ignored(it, by) => Minor ("already has {}, and does not use the attempt of W{}", "已有 {} 的结果，不采用 W{} 的这次尝试", task(it), number(*by));
-        Failed(id) => Major ("hears nothing from W{}, and counts it as failed", "收不到 W{} 的消息，把它算作故障", number(*id)), mark Role;
-        Undone(it, at) => Major ("no longer counts {} as done, since its output was on W{}", "不再把 {} 算作完成，因为它的输出在 W{} 上", task(it), number(*at)), mark Commit;
-        Ended => Major ("ends the job", "结束作业"), mark Commit, moment "job done" "作业完成";
+        Started(it, to) => { rank: Detail, text: ("gives {} to W{}", "把 {} 交给 W{}", task(it), number(*to)) }
+        Repeated(it, to) => {
+            rank: Major, text: ("gives {} to W{} for another attempt", "把 {} 交给 W{} 重做", task(it), number(*to)),
+            timeline_mark: Role, history_label: ("repeats", "重做"),
+        }
+        BackedUp(it, to) => {
+            rank: Major,
+            text: ("starts a backup attempt at {} on W{}", "为 {} 在 W{} 上启动备用尝试", task(it), number(*to)),
+            timeline_mark: Role, history_label: ("backup", "备用"),
+        }
+        Accepted(it, by) => {
+            rank: Minor, text: ("counts {} as done by W{}", "把 {} 记为已由 W{} 完成", task(it), number(*by)),
+            timeline_mark: Commit,
+        }
+        Ignored(it, by) => {
+            rank: Minor,
+            text: (
+                "already has {}, and does not use the attempt of W{}",
+                "已有 {} 的结果，不采用 W{} 的这次尝试",
+                task(it), number(*by),
+            ),
+        }
+        Failed(id) => {
+            rank: Major,
+            text: ("hears nothing from W{}, and counts it as failed", "收不到 W{} 的消息，把它算作故障", number(*id)),
+            timeline_mark: Role,
+        }
+        Undone(it, at) => {
+            rank: Major,
+            text: (
+                "no longer counts {} as done, since its output was on W{}",
+                "不再把 {} 算作完成，因为它的输出在 W{} 上",
+                task(it), number(*at),
+            ),
+            timeline_mark: Commit,
+        }
+        Ended => {
+            rank: Major, text: ("ends the job", "结束作业"),
+            timeline_mark: Commit, history_label: ("job done", "作业完成"),
+        }
         // A lane has one band, and a worker may run a map during its reduce.
-        Began(it @ Task::Map(_)) => Detail ("begins {}", "开始 {}", task(it)), moment "map" "Map";
-        Finished(it @ Task::Map(_)) => Minor ("finishes {}", "完成 {}", task(it)), moment "output" "输出";
-        Began(it) => Detail ("begins {}", "开始 {}", task(it)), begins {task(it)} {colour(*it)};
-        Fetched(it) => Detail ("has its share of the output of {}", "拿到了 {} 的输出中属于自己的部分", task(it));
-        Finished(it) => Minor ("finishes {}", "完成 {}", task(it)), ends state;
-        Wrote(it, line) => Detail ("writes “{1}” for {0}", "为 {0} 写入“{1}”", task(it), lines(&[*line], lang));
-        Published(it) => Major ("has the whole file of an attempt at {}", "有了 {} 一次尝试的完整文件", task(it)), mark Commit, moment "final" "定稿";
-        Republished(it) => Major ("has the whole file of another attempt at {}", "又有了 {} 另一次尝试的完整文件", task(it)), mark Commit, moment "again" "再次";
-        Declined => Minor ("starts no job: only the coordinator does, and only once in a run", "不启动作业：只有协调者能启动，而且每次运行只启动一次");
+        Began(it @ Task::Map(_)) => {
+            rank: Detail, text: ("begins {}", "开始 {}", task(it)),
+            history_label: ("map", "Map"),
+        }
+        Finished(it @ Task::Map(_)) => {
+            rank: Minor, text: ("finishes {}", "完成 {}", task(it)),
+            history_label: ("output", "输出"),
+        }
+        Began(it) => {
+            rank: Detail, text: ("begins {}", "开始 {}", task(it)),
+            begins_state: {task(it)}, tint: colour(*it),
+        }
+        Fetched(it) => {
+            rank: Detail, text: ("has its share of the output of {}", "拿到了 {} 的输出中属于自己的部分", task(it)),
+        }
+        Finished(it) => { rank: Minor, text: ("finishes {}", "完成 {}", task(it)), ends_state: true }
+        Wrote(it, line) => {
+            rank: Detail, text: ("writes “{1}” for {0}", "为 {0} 写入“{1}”", task(it), lines(&[*line], lang)),
+        }
+        Published(it) => {
+            rank: Major, text: ("has the whole file of an attempt at {}", "有了 {} 一次尝试的完整文件", task(it)),
+            timeline_mark: Commit, history_label: ("final", "定稿"),
+        }
+        Republished(it) => {
+            rank: Major,
+            text: ("has the whole file of another attempt at {}", "又有了 {} 另一次尝试的完整文件", task(it)),
+            timeline_mark: Commit, history_label: ("again", "再次"),
+        }
+        Declined => {
+            rank: Minor,
+            text: (
+                "starts no job: only the coordinator does, and only once in a run",
+                "不启动作业：只有协调者能启动，而且每次运行只启动一次",
+            ),
+        }
     }}
 }
 

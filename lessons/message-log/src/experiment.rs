@@ -5,9 +5,10 @@ use crate::protocol::{MessageLog, Request, Variant};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, Random, WorldConfig};
 use kit::ask;
+use kit::scene::Tint;
 use kit::session::Params;
-use kit::session::experiment::{Experiment, Summary};
-use kit::sweep::{axis, curve, line};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
+use kit::sweep::axis;
 
 /// The stream that chooses when the record is sent, apart from those of the world.
 const SEND_TIME: u64 = 1 << 40;
@@ -23,14 +24,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &[],
     points: |_| vec![0.0, 50.0, 100.0, 150.0, 200.0, 250.0],
     series: |_| vec![
-        line(Text::new("confirmed at once", "立即确认"), 5),
-        line(Text::new("confirmed after the copies", "复制之后才确认"), 3),
+        Series { label: Text::new("confirmed at once", "立即确认"), tint: Tint(5) },
+        Series { label: Text::new("confirmed after the copies", "复制之后才确认"), tint: Tint(3) },
     ],
     trial: is_confirmed_and_lost,
     summary: Summary::Share,
     theory: &[
-        curve(Text::new("1 − t / 200 ms", "1 − t / 200 ms"), 5, 0, |_, ms| Some((1.0 - ms / BEAT_MS as f64).max(0.0))),
-        curve(Text::new("never", "从不丢失"), 3, 1, |_, _| Some(0.0)),
+        Theory { label: Text::new("1 − t / 200 ms", "1 − t / 200 ms"), tint: Tint(5), about: Some(0), value: |_, ms| Some((1.0 - ms / BEAT_MS as f64).max(0.0)) },
+        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
     ],
     trials: 300,
 }];

@@ -127,11 +127,11 @@ fn heal(world: &World) -> Option<Input> {
 
 /// The records of these brokers at an offset.
 fn cells(seen: &Seen, brokers: &[NodeId], offset: u64) -> Option<Subject> {
-    seen.at_end(Subject::Cells(brokers.iter().map(|id| (*id, offset)).collect()))
+    seen.once_card_reached(Subject::Cells(brokers.iter().map(|id| (*id, offset)).collect()))
 }
 
 fn in_sync_set(seen: &Seen) -> Option<Subject> {
-    seen.at_end(Subject::Set(0))
+    seen.once_card_reached(Subject::Set(0))
 }
 
 fn produce(seen: &Seen) -> Option<Subject> {

@@ -7,11 +7,11 @@ use crate::words::{self, RECORD_TINT, brokers, epoch_tint, record};
 use core::ops::Range;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
-use kit::row;
 use kit::scene::{
     Cell, Column, Fact, Form, LogCell, LogRow, NodeKind, NodeTable, Pictogram, Piece, SceneSet, Spot, Tint, Zone,
 };
 use kit::session::{Lesson, LogWords, Logs, NodeFacts, Params, Picture};
+use kit::{disk_row, memory_row};
 
 /// How many of its last records a plate shows.
 const RECORDS_SHOWN: usize = 4;
@@ -49,10 +49,10 @@ impl Picture for MessageLogLesson {
             count => [&REPLICATED[..count], &REPLICATED[3..]].concat(),
         };
         let zone = |(id, [wide, tall]): (NodeId, Place)| {
-            let spot = |[x, y]: [f64; 2], width_px| Spot::new([x, y, x, y], width_px, 2);
+            let spot = |[x, y]: [f64; 2], width_px| Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(2);
             let has_offset = protocol.brokers == 1 && [protocol.controller(), protocol.database()].contains(&id);
             let (wide_px, tall_px) = if has_offset { (220.0, 175.0) } else { (185.0, 120.0) };
-            Zone::new(Form::Line, [id], spot(wide, wide_px), spot(tall, tall_px))
+            Zone::of(Form::Line, [id]).on_laptop(spot(wide, wide_px)).on_phone(spot(tall, tall_px))
         };
         (0..protocol.brokers + 3 + protocol.consumers).map(NodeId).zip(places).map(zone).collect()
     }
@@ -167,9 +167,9 @@ fn broker_facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     facts.show_as(label, Fact::words("watermark", label, disk.watermark.to_string()).on_disk());
     facts.inspect(|| {
         [
-            row(lang.pick("epoch", "纪元"), disk.view.epoch.to_string(), true),
-            row(lang.pick("in-sync set, as known here", "本机所知的同步集合"), brokers(disk.view.in_sync), true),
-            row(lang.pick("proposed set", "提议的集合"), brokers(disk.proposal.unwrap_or_default()), true),
+            disk_row(lang.pick("epoch", "纪元"), disk.view.epoch.to_string()),
+            disk_row(lang.pick("in-sync set, as known here", "本机所知的同步集合"), brokers(disk.view.in_sync)),
+            disk_row(lang.pick("proposed set", "提议的集合"), brokers(disk.proposal.unwrap_or_default())),
         ]
     });
 }
@@ -191,11 +191,11 @@ fn controller_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
     }
     facts.inspect(|| {
         let more = [
-            row(lang.pick("in-sync set", "同步集合"), brokers(view.in_sync), true),
-            row(lang.pick("generation", "代"), view.generation.to_string(), true),
-            row(lang.pick("version of the view", "视图版本"), view.version.to_string(), true),
+            disk_row(lang.pick("in-sync set", "同步集合"), brokers(view.in_sync)),
+            disk_row(lang.pick("generation", "代"), view.generation.to_string()),
+            disk_row(lang.pick("version of the view", "视图版本"), view.version.to_string()),
         ];
-        rows.into_iter().map(|(_, label, value)| row(label, value, true)).chain(more)
+        rows.into_iter().map(|(_, label, value)| disk_row(label, value)).chain(more)
     });
 }
 
@@ -221,5 +221,5 @@ fn consumer_facts(consumer: &Consumer, id: NodeId, lang: Lang, facts: &mut NodeF
     facts.show(Fact::words("state", "", state));
     let label = lang.pick("generation", "代");
     facts.show_as(label, Fact::words("generation", label, consumer.view.generation.to_string()));
-    facts.inspect(|| [row(lang.pick("last offset taken", "最后取得的偏移量"), consumer.position.to_string(), false)]);
+    facts.inspect(|| [memory_row(lang.pick("last offset taken", "最后取得的偏移量"), consumer.position.to_string())]);
 }

@@ -57,54 +57,189 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Ping { .. } => Periodic Asks "P" "on_ping" ("ping", "探测");
-        View { view, is_periodic: true, .. } => Periodic Answers "=" "on_broker_view" ("view", "视图"), ("view {}", "视图 {}", view_words(view, lang));
-        View { view, .. } => Control Asks "V" "on_broker_view" ("new view", "新视图"), ("new view {}", "新视图 {}", view_words(view, lang));
-        Propose { in_sync, .. } => Vote Asks "I" "on_propose" ("in sync: {}?", "同步：{}？", brokers(*in_sync));
-        Produce { number } => Client Asks "S" "on_produce" ("store", "保存") + {chip(*number)};
-        Ack { number } => Client Answers "Y" "on_ack" ("saved", "已保存") + {chip(*number)};
-        TooFew => Client Answers "no" "on_message" ("too few in sync", "同步的太少");
-        Fetch { end, is_periodic: true, .. } => Periodic Asks "H" "on_fetch" ("fetch", "拉取"),
-            ("fetch after offset {} of epoch {}", "拉取偏移量 {}（纪元 {}）之后的记录", end.offset, end.epoch);
-        Fetch { end, .. } => Data Asks "F" "on_fetch" ("fetch after {}", "拉取 {} 之后", end.offset),
-            ("fetch after offset {} of epoch {}", "拉取偏移量 {}（纪元 {}）之后的记录", end.offset, end.epoch);
-        Records { entries, watermark, .. } if entries.is_empty() => Periodic Answers "ok" "on_records" ("watermark {watermark}", "水位线 {watermark}");
-        Records { entries, .. } => Data Answers "R" "on_records" ("copy", "复制") + {batch(entries)};
-        Diverged { limit, .. } => Control Answers "X" "on_diverged" ("logs differ", "日志分歧"),
-            ("keep nothing after offset {} or epoch {}", "偏移量 {} 或纪元 {} 之后的都不要保留", limit.offset, limit.epoch);
-        Poll { offset } => Periodic Asks "H" "on_poll" ("poll", "轮询"), ("poll for offset {offset}", "轮询偏移量 {offset}");
-        Deliver { number, .. } => Client Answers "D" "on_deliver" ("deliver", "投递") + {chip(*number)};
-        Apply { number, .. } => Data Asks "A" "on_apply" ("apply", "应用") + {chip(*number)};
-        Applied { .. } => Data Answers "a" "on_step_done" ("done", "完成");
-        Commit { offset, .. } => Control Asks "C" "on_commit" ("commit {offset}", "提交 {offset}");
-        Committed { .. } => Control Answers "c" "on_step_done" ("committed", "已提交");
+        Ping { .. } => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_ping", label: ("ping", "探测") }
+        View { view, is_periodic: true, .. } => {
+            kind: Periodic, exchange: Answers, letters: "=", handler: "on_broker_view",
+            label: ("view", "视图"),
+            description: ("view {}", "视图 {}", view_words(view, lang)),
+        }
+        View { view, .. } => {
+            kind: Control, exchange: Asks, letters: "V", handler: "on_broker_view",
+            label: ("new view", "新视图"),
+            description: ("new view {}", "新视图 {}", view_words(view, lang)),
+        }
+        Propose { in_sync, .. } => {
+            kind: Vote, exchange: Asks, letters: "I", handler: "on_propose",
+            label: ("in sync: {}?", "同步：{}？", brokers(*in_sync)),
+        }
+        Produce { number } => {
+            kind: Client, exchange: Asks, letters: "S", handler: "on_produce",
+            label: ("store", "保存"), badge: chip(*number),
+        }
+        Ack { number } => {
+            kind: Client, exchange: Answers, letters: "Y", handler: "on_ack",
+            label: ("saved", "已保存"), badge: chip(*number),
+        }
+        TooFew => {
+            kind: Client, exchange: Answers, letters: "no", handler: "on_message",
+            label: ("too few in sync", "同步的太少"),
+        }
+        Fetch { end, is_periodic: true, .. } => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_fetch",
+            label: ("fetch", "拉取"),
+            description: (
+                "fetch after offset {} of epoch {}",
+                "拉取偏移量 {}（纪元 {}）之后的记录",
+                end.offset, end.epoch,
+            ),
+        }
+        Fetch { end, .. } => {
+            kind: Data, exchange: Asks, letters: "F", handler: "on_fetch",
+            label: ("fetch after {}", "拉取 {} 之后", end.offset),
+            description: (
+                "fetch after offset {} of epoch {}",
+                "拉取偏移量 {}（纪元 {}）之后的记录",
+                end.offset, end.epoch,
+            ),
+        }
+        Records { entries, watermark, .. } if entries.is_empty() => {
+            kind: Periodic, exchange: Answers, letters: "ok", handler: "on_records",
+            label: ("watermark {watermark}", "水位线 {watermark}"),
+        }
+        Records { entries, .. } => {
+            kind: Data, exchange: Answers, letters: "R", handler: "on_records",
+            label: ("copy", "复制"), badge: batch(entries),
+        }
+        Diverged { limit, .. } => {
+            kind: Control, exchange: Answers, letters: "X", handler: "on_diverged",
+            label: ("logs differ", "日志分歧"),
+            description: (
+                "keep nothing after offset {} or epoch {}",
+                "偏移量 {} 或纪元 {} 之后的都不要保留",
+                limit.offset, limit.epoch,
+            ),
+        }
+        Poll { offset } => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_poll",
+            label: ("poll", "轮询"),
+            description: ("poll for offset {offset}", "轮询偏移量 {offset}"),
+        }
+        Deliver { number, .. } => {
+            kind: Client, exchange: Answers, letters: "D", handler: "on_deliver",
+            label: ("deliver", "投递"), badge: chip(*number),
+        }
+        Apply { number, .. } => {
+            kind: Data, exchange: Asks, letters: "A", handler: "on_apply",
+            label: ("apply", "应用"), badge: chip(*number),
+        }
+        Applied { .. } => {
+            kind: Data, exchange: Answers, letters: "a", handler: "on_step_done",
+            label: ("done", "完成"),
+        }
+        Commit { offset, .. } => {
+            kind: Control, exchange: Asks, letters: "C", handler: "on_commit",
+            label: ("commit {offset}", "提交 {offset}"),
+        }
+        Committed { .. } => {
+            kind: Control, exchange: Answers, letters: "c", handler: "on_step_done",
+            label: ("committed", "已提交"),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Elected { leader, epoch } => Major ("makes {} the leader of epoch {epoch}", "任命 {} 为纪元 {epoch} 的领导者", broker(*leader)), mark Role, moment "elects" "选举";
-        Leaderless => Major ("hears no broker of the in-sync set, so nobody leads", "收不到同步集合中任何代理的消息，因此没有领导者"), mark Role;
-        Joined(id) => Major ("adds {} to the in-sync set", "把 {} 加入同步集合", broker(*id)), mark Role;
-        Removed(id) => Major ("removes {} from the in-sync set", "把 {} 移出同步集合", broker(*id)), mark Role;
-        Assigned { reader, generation } => Major ("makes {} the reader of generation {generation}", "让 {} 担任第 {generation} 代读取者", name(world, *reader)), mark Role;
-        Committed { offset } => Detail ("stores the committed offset {offset}", "保存已提交的偏移量 {offset}");
-        Fenced(id) => Major ("refuses a commit of {}, which is from another generation", "拒绝 {} 的提交，因为它不属于当前这一代", name(world, *id));
-        Leads { epoch } => Detail ("leads in epoch {epoch}", "在纪元 {epoch} 担任领导者"), begins ("leads", "领导") {epoch_tint(*epoch)};
-        SteppedDown => Minor ("learns that it no longer leads", "得知自己不再是领导者"), ends state;
-        Appended { offset, number } => Minor ("appends m{number} at offset {offset}", "把 m{number} 追加到偏移量 {offset}");
-        Deduplicated { number } => Minor ("has m{number} already, and does not append it again", "已有 m{number}，不再追加");
-        Copied { offset } => Detail ("has copied the log up to offset {offset}", "已把日志复制到偏移量 {offset}");
-        Advanced { watermark } => Detail ("raises its watermark to {watermark}", "把水位线提高到 {watermark}");
-        Confirmed { number, .. } => Major ("confirms m{number}", "确认 m{number}"), mark Commit, moment "confirms" "确认";
-        Delivered { number, .. } => Detail ("delivers m{number}", "投递 m{number}");
-        Truncated { kept } => Major ("deletes its records from offset {} on", "删除从偏移量 {} 起的记录", kept + 1), moment "cuts" "截断";
-        Acknowledged { number } => Detail ("stops repeating m{number}", "不再重发 m{number}");
-        Refused => Major ("is refused, since too few brokers are in sync", "被拒绝，因为同步的代理太少");
-        Declined => Minor ("makes no record: only the producer does, while fewer than 8 are waiting", "没有生成记录：只有生产者能生成，而且等待中的记录须少于 8 条");
-        Applied { number, .. } => Minor ("applies m{number}", "应用 m{number}"), mark Commit, moment "applies" "应用";
-        Recognised { offset, .. } => Major ("has reached offset {offset} before, and applies nothing", "早已到达偏移量 {offset}，不再应用"), moment "ignores" "忽略";
+        Elected { leader, epoch } => {
+            rank: Major,
+            text: ("makes {} the leader of epoch {epoch}", "任命 {} 为纪元 {epoch} 的领导者", broker(*leader)),
+            timeline_mark: Role, history_label: ("elects", "选举"),
+        }
+        Leaderless => {
+            rank: Major,
+            text: (
+                "hears no broker of the in-sync set, so nobody leads",
+                "收不到同步集合中任何代理的消息，因此没有领导者",
+            ),
+            timeline_mark: Role,
+        }
+        Joined(id) => {
+            rank: Major, text: ("adds {} to the in-sync set", "把 {} 加入同步集合", broker(*id)),
+            timeline_mark: Role,
+        }
+        Removed(id) => {
+            rank: Major, text: ("removes {} from the in-sync set", "把 {} 移出同步集合", broker(*id)),
+            timeline_mark: Role,
+        }
+        Assigned { reader, generation } => {
+            rank: Major,
+            text: (
+                "makes {} the reader of generation {generation}",
+                "让 {} 担任第 {generation} 代读取者",
+                name(world, *reader),
+            ),
+            timeline_mark: Role,
+        }
+        Committed { offset } => {
+            rank: Detail, text: ("stores the committed offset {offset}", "保存已提交的偏移量 {offset}"),
+        }
+        Fenced(id) => {
+            rank: Major,
+            text: (
+                "refuses a commit of {}, which is from another generation",
+                "拒绝 {} 的提交，因为它不属于当前这一代",
+                name(world, *id),
+            ),
+        }
+        Leads { epoch } => {
+            rank: Detail, text: ("leads in epoch {epoch}", "在纪元 {epoch} 担任领导者"),
+            begins_state: ("leads", "领导"), tint: epoch_tint(*epoch),
+        }
+        SteppedDown => {
+            rank: Minor, text: ("learns that it no longer leads", "得知自己不再是领导者"),
+            ends_state: true,
+        }
+        Appended { offset, number } => {
+            rank: Minor, text: ("appends m{number} at offset {offset}", "把 m{number} 追加到偏移量 {offset}"),
+        }
+        Deduplicated { number } => {
+            rank: Minor, text: ("has m{number} already, and does not append it again", "已有 m{number}，不再追加"),
+        }
+        Copied { offset } => {
+            rank: Detail, text: ("has copied the log up to offset {offset}", "已把日志复制到偏移量 {offset}"),
+        }
+        Advanced { watermark } => {
+            rank: Detail, text: ("raises its watermark to {watermark}", "把水位线提高到 {watermark}"),
+        }
+        Confirmed { number, .. } => {
+            rank: Major, text: ("confirms m{number}", "确认 m{number}"),
+            timeline_mark: Commit, history_label: ("confirms", "确认"),
+        }
+        Delivered { number, .. } => { rank: Detail, text: ("delivers m{number}", "投递 m{number}") }
+        Truncated { kept } => {
+            rank: Major, text: ("deletes its records from offset {} on", "删除从偏移量 {} 起的记录", kept + 1),
+            history_label: ("cuts", "截断"),
+        }
+        Acknowledged { number } => { rank: Detail, text: ("stops repeating m{number}", "不再重发 m{number}") }
+        Refused => {
+            rank: Major, text: ("is refused, since too few brokers are in sync", "被拒绝，因为同步的代理太少"),
+        }
+        Declined => {
+            rank: Minor,
+            text: (
+                "makes no record: only the producer does, while fewer than 8 are waiting",
+                "没有生成记录：只有生产者能生成，而且等待中的记录须少于 8 条",
+            ),
+        }
+        Applied { number, .. } => {
+            rank: Minor, text: ("applies m{number}", "应用 m{number}"),
+            timeline_mark: Commit, history_label: ("applies", "应用"),
+        }
+        Recognised { offset, .. } => {
+            rank: Major,
+            text: ("has reached offset {offset} before, and applies nothing", "早已到达偏移量 {offset}，不再应用"),
+            history_label: ("ignores", "忽略"),
+        }
     }}
 }
 

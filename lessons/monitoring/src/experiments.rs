@@ -15,9 +15,9 @@ use engine::sim::{
 };
 use kit::param;
 use kit::scene::Tint;
-use kit::session::experiment::{Axis, Experiment, Summary, Theory};
+use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{self, line};
+use kit::sweep::{self};
 
 /// The one server of a trial.
 const SERVER: NodeId = NodeId(0);
@@ -141,8 +141,12 @@ fn promising(variant: Variant) -> Monitoring {
 /// The parameters of both experiments on burn alerts.
 static BURN_PARAMS: [Param; 2] = [sweep::FINE, EAGER];
 #[rustfmt::skip]
-const EAGER: Param = param!("eager", flag, 0, "Judge on arrival", "收到即判断",
-    "The monitor judges a sample when it arrives, not in the next round.", "监控器一收到样本就作判断，不等下一轮。");
+const EAGER: Param = param!("eager", flag, default: 0,
+    label: ("Judge on arrival", "收到即判断"),
+    help: (
+        "The monitor judges a sample when it arrives, not in the next round.",
+        "监控器一收到样本就作判断，不等下一轮。",
+    ));
 
 fn is_eager(params: &Params) -> bool {
     params.is_on(&BURN_PARAMS, "eager")
@@ -249,10 +253,15 @@ static END_THEORY: [Theory; 3] = [
 #[rustfmt::skip]
 static LEAD_PARAMS: [Param; 4] = [
     sweep::FINE,
-    param!("ahead_ms", 5_000..=60_000 "ms", 10_000, "Horizon, H", "预测距离 H",
-        "How far the trend line is extended.", "趋势直线向前延伸多久。"),
-    param!("for_ms", 0..=5_000 "ms", 0, "Wait before warning, w", "预警前的等待时间 w",
-        "A warning fires only after its condition has held for this long.", "条件持续成立这么久之后，才发出预警。"),
+    param!("ahead_ms", 5_000..=60_000 "ms", default: 10_000,
+        label: ("Horizon, H", "预测距离 H"),
+        help: ("How far the trend line is extended.", "趋势直线向前延伸多久。")),
+    param!("for_ms", 0..=5_000 "ms", default: 0,
+        label: ("Wait before warning, w", "预警前的等待时间 w"),
+        help: (
+            "A warning fires only after its condition has held for this long.",
+            "条件持续成立这么久之后，才发出预警。",
+        )),
     GUARD,
 ];
 
@@ -331,8 +340,8 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         points: |_| vec![50.0, 100.0, 150.0, 250.0, 400.0, 550.0, 650.0, 800.0],
         series: |_| {
             vec![
-                line(Text::new("the monitor's questions", "监控器的询问"), 5),
-                line(Text::new("the users' numbers", "用户的数据"), 3),
+                Series { label: Text::new("the monitor's questions", "监控器的询问"), tint: Tint(5) },
+                Series { label: Text::new("the users' numbers", "用户的数据"), tint: Tint(3) },
             ]
         },
         trial: |_, series, down_ms, seed| notices(series, down_ms, seed),
@@ -352,7 +361,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
             }
             sweep::points(params, &[15.0, 20.0, 25.0, 50.0, 100.0], &[8.0, 10.0, 12.0, 17.0, 35.0, 75.0])
         },
-        series: |_| vec![line(Text::new("measured", "实测"), 5)],
+        series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
         trial: |params, _, percent, seed| match real::is_chosen(params) {
             true => real::until_alert(params, percent, seed),
             false => until_alert(params, Variant::None, percent, seed).map(|(took, _)| took),
@@ -370,8 +379,8 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         points: |params| sweep::points(params, &[20.0, 25.0, 50.0, 100.0], &[17.0, 30.0, 40.0, 75.0]),
         series: |_| {
             vec![
-                line(Text::new("long window only", "只有长窗口"), 5),
-                line(Text::new("both windows", "长短两个窗口"), 3),
+                Series { label: Text::new("long window only", "只有长窗口"), tint: Tint(5) },
+                Series { label: Text::new("both windows", "长短两个窗口"), tint: Tint(3) },
             ]
         },
         trial: until_over,
@@ -386,7 +395,12 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         y: sweep::axis(Text::new("From the warning to the first failure", "从预警到首次失败"), "s"),
         params: &LEAD_PARAMS,
         points: |params| sweep::points(params, &[1.0, 2.0, 3.0, 5.0, 8.0], &[0.5, 1.5, 4.0, 6.0]),
-        series: |_| vec![line(Text::new("by the trend", "按趋势"), 5), line(Text::new("at 90 %", "达到 90% 时"), 3)],
+        series: |_| {
+            vec![
+                Series { label: Text::new("by the trend", "按趋势"), tint: Tint(5) },
+                Series { label: Text::new("at 90 %", "达到 90% 时"), tint: Tint(3) },
+            ]
+        },
         trial: |params, series, percent, seed| Some(lead(params, series, percent, seed)),
         summary: Summary::Mean,
         theory: &LEAD_THEORY,

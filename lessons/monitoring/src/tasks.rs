@@ -18,39 +18,39 @@ const SUDDEN: Micros = Micros::from_s(4);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Monitoring>> {
     vec![
-        task!("gray", ["variant" = "none"], |world, _, it: Healthy| {
+        task!("gray", settings: ["variant" = "none"], |world, _, it: Healthy| {
             looks_healthy(world) => ("every server runs well and answers the monitor", "每台服务器都正常运行，并答复监控器");
             it.failures(world) >= FAILURES => ("five requests fail meanwhile: {} so far", "其间五个请求失败：目前 {} 个", it.failures(world));
             waits HEALTHY_FOR, since it.since.filter(|_| it.failures(world) >= FAILURES) => ("all this lasts", "以上持续成立");
         }),
-        task!("unheard", ["variant" = "none"], |world, _| {
+        task!("unheard", settings: ["variant" = "none"], |world, _| {
             is_well(world, world.protocol().monitor()) => ("the monitor runs, and is not paused or slow", "监控器在运行，没有暂停或变慢");
             operator(world).is_some_and(|it| it.misses) => ("the operator has had no report for a second", "运维人员已有一秒没收到报告");
         }),
-        task!("leak", ["mode" = "budget", "variant" = "none", "slo" = 99], |_, step| {
+        task!("leak", settings: ["mode" = "budget", "variant" = "none", "slo" = 99], |_, step| {
             never fires(step, Alert::FastBurn)
                 => ("the fast alert has never fired: it needs over 14.4 %", "快速告警从未发出：它要求失败超过 14.4%");
             once fires(step, Alert::SlowBurn)
                 => ("the slow alert fires: over 6 % fail in six hours (72 s here)", "慢速告警发出：六小时（这里是 72 秒）内失败超过 6%");
         }),
-        task!("sudden", ["mode" = "disk", "variant" = "none", "write" = 8, "warning" = "trend"], |world, _, it: Warnings| {
+        task!("sudden", settings: ["mode" = "disk", "variant" = "none", "write" = 8, "warning" = "trend"], |world, _, it: Warnings| {
             it.are_late(world) => ("the monitor has not yet warned of the fullest disk for 4 s", "监控器对最满的磁盘的预警还不到 4 秒");
             world.protocol().server_ids().any(|id| is_full(world, id))
                 => ("that disk is full: now {} %", "这块磁盘写满：现为 {}%", most_used_ppm(world) / 10_000);
         }),
-        task!("break-all-clear", ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
-        task!("break-counter", ["variant" = "reset-is-negative"], breaks "true-counts"),
-        task!("break-window", ["mode" = "budget", "variant" = "one-window"], breaks "no-stale-alert"),
-        task!("break-trend", ["mode" = "disk", "variant" = "two-samples", "write" = 3, "warning" = "trend"], |world, step| {
+        task!("break-all-clear", settings: ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
+        task!("break-counter", settings: ["variant" = "reset-is-negative"], breaks "true-counts"),
+        task!("break-window", settings: ["mode" = "budget", "variant" = "one-window"], breaks "no-stale-alert"),
+        task!("break-trend", settings: ["mode" = "disk", "variant" = "two-samples", "write" = 3, "warning" = "trend"], |world, step| {
             milestone world.protocol().server_ids().any(|id| is_roomy(world, id)) => ("a disk is less than half full", "一块磁盘还不到半满");
             warns_too_soon(world, step) => ("the monitor begins to warn of it", "监控器开始对它预警");
         }),
-        task!("two-is-many", ["mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1, "ask_ms" = 1200], |world, _| {
+        task!("two-is-many", settings: ["mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1, "ask_ms" = 1200], |world, _| {
             (1..=2).contains(&failed(world)) => ("only one or two requests fail: {} so far", "只有一两个请求失败：目前 {} 个", failed(world));
             is_woken(world) => ("an alert about failures wakes the operator", "关于请求失败的告警叫醒运维人员");
         }),
-        task!("build-alert", ["rule" = "alert", "mode" = "signals", "variant" = "none", "nodes" = 3], woken()),
-        task!("build-burn", ["rule" = "burn", "mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1], woken()),
+        task!("build-alert", settings: ["rule" = "alert", "mode" = "signals", "variant" = "none", "nodes" = 3], woken()),
+        task!("build-burn", settings: ["rule" = "burn", "mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1], woken()),
     ]
 }
 
@@ -58,19 +58,19 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Monitoring>> {
     vec![
-        mistake!("green-is-healthy", "gray", [], solves "gray"),
-        mistake!("gone-is-fixed", "break-all-clear", ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
-        mistake!("quiet-is-good", "quiet-is-good", [], |world, _| failed(world) >= 25 && !is_woken(world)),
-        mistake!("an-hour-takes-an-hour", "outage", ["mode" = "budget"], |world, step| {
+        mistake!("green-is-healthy", script: "gray", settings: [], solves "gray"),
+        mistake!("gone-is-fixed", script: "break-all-clear", settings: ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
+        mistake!("quiet-is-good", script: "quiet-is-good", settings: [], |world, _| failed(world) >= 25 && !is_woken(world)),
+        mistake!("an-hour-takes-an-hour", script: "outage", settings: ["mode" = "budget"], |world, step| {
             world.now().0 < HOUR.0 / 2 && fires(step, Alert::FastBurn)
         }),
-        mistake!("same-limit", "outage", ["mode" = "budget", "slo" = 90], |world, _| failed(world) >= 75 && firing(world).is_empty()),
-        mistake!("ninety-is-early", "ninety", ["mode" = "disk", "warning" = "nearly"], solves "sudden"),
-        mistake!("out-of-range", "out-of-range", ["mode" = "disk", "warning" = "nearly", "write" = 1], |world, _| {
+        mistake!("same-limit", script: "outage", settings: ["mode" = "budget", "slo" = 90], |world, _| failed(world) >= 75 && firing(world).is_empty()),
+        mistake!("ninety-is-early", script: "ninety", settings: ["mode" = "disk", "warning" = "nearly"], solves "sudden"),
+        mistake!("out-of-range", script: "out-of-range", settings: ["mode" = "disk", "warning" = "nearly", "write" = 1], |world, _| {
             warns_early(world) && users(world).is_some_and(|users| users.failed == 0)
         }),
-        mistake!("three-strikes", "three-strikes", [], when_remembered(overlooked)),
-        mistake!("mean-is-fine", "mean-is-fine", ["nodes" = 10, "latency_ms" = 20], |world, _| {
+        mistake!("three-strikes", script: "three-strikes", settings: [], when_remembered(overlooked)),
+        mistake!("mean-is-fine", script: "mean-is-fine", settings: ["nodes" = 10, "latency_ms" = 20], |world, _| {
             users(world).is_some_and(|users| users.failed >= 10 && users.failed * 10 <= users.asked)
         }),
     ]

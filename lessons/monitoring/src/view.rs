@@ -12,7 +12,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, Micros, NodeId, World};
 use kit::scene::{Chart, NodeKind, Pictogram, Tint, Zone, decimal};
 use kit::session::{Backdrop, Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
-use kit::{joined, row};
+use kit::{disk_row, joined, memory_row};
 
 /// The colour of successes and of nodes that respond.
 const WELL: Tint = Tint(3);
@@ -124,7 +124,7 @@ pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang, facts: &mut Node
     facts.tint(tint).role(role).inspect(|| match node {
         Node::Server(server) => server_rows(world, id, server, lang),
         Node::Monitor(_) => monitor_rows(world, lang),
-        Node::Operator(it) => vec![row(alerts, describe_alerts(world, &it.firing, lang), false)],
+        Node::Operator(it) => vec![memory_row(alerts, describe_alerts(world, &it.firing, lang))],
         Node::Users(users) => users_rows(users, lang),
     });
 }
@@ -136,20 +136,20 @@ pub fn percent(ppm: u32) -> String {
 
 fn server_rows(world: &World<Monitoring>, id: NodeId, server: &Server, lang: Lang) -> Vec<ViewRow> {
     let requests = server.requests.to_string();
-    let mut rows = vec![row(lang.pick("requests", "请求数"), requests, false)];
+    let mut rows = vec![memory_row(lang.pick("requests", "请求数"), requests)];
     if world.protocol().disks.is_some() {
         let used = percent(used_ppm(world, id));
-        rows.push(row(lang.pick("disk in use", "已用磁盘"), used, true));
+        rows.push(disk_row(lang.pick("disk in use", "已用磁盘"), used));
     }
     if world.protocol().work > Micros::ZERO {
         let queued = server.queue.len().to_string();
-        rows.push(row(lang.pick("in the queue", "队列长度"), queued, false));
+        rows.push(memory_row(lang.pick("in the queue", "队列长度"), queued));
     }
     rows
 }
 
 fn users_rows(users: &Users, lang: Lang) -> Vec<ViewRow> {
-    let count = |name, count: u64| row(name, count.to_string(), false);
+    let count = |name, count: u64| memory_row(name, count.to_string());
     vec![
         count(lang.pick("requests", "请求数"), users.asked),
         count(lang.pick("failed", "失败"), users.failed),
@@ -188,8 +188,8 @@ fn monitor_rows(world: &World<Monitoring>, lang: Lang) -> Vec<ViewRow> {
     let alerts = describe_alerts(world, firing(world), lang);
     let (traffic, failures) = (joined(traffic, ", "), joined(failures, ", "));
     vec![
-        row(lang.pick("alerts", "告警"), alerts, true),
-        row(lang.pick("per second", "每秒请求"), traffic, false),
-        row(lang.pick("failures", "失败率"), failures, false),
+        disk_row(lang.pick("alerts", "告警"), alerts),
+        memory_row(lang.pick("per second", "每秒请求"), traffic),
+        memory_row(lang.pick("failures", "失败率"), failures),
     ]
 }

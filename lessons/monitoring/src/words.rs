@@ -36,22 +36,51 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Request { .. } => Client Asks "R" "serve" ("request", "请求"), ("a user's request", "用户的请求");
-        Answer { ok: true, .. } => Client Answers "ok" "on_answer" ("done", "完成");
-        Answer { .. } => Client Answers "E" "on_answer" ("reply", "答复") + {(say!(lang, "error", "出错"), FAILED)}, ("error", "出错");
-        Scrape { .. } => Periodic Asks "?" "answer_scrape" ("your numbers?", "询问数据"), ("what are your numbers?", "你的数据是多少？");
-        Sample { sample, .. } => Periodic Acks "#" "take_sample" {match (sample.used_ppm, sample.failed, sample.requests) {
-            (0, 0, count) => say!(lang, "counter: {count}", "计数器：{count}"),
-            (0, failed, count) => say!(lang, "{failed} of {count} failed", "失败 {failed}/{count}"),
-            (used, ..) => say!(lang, "disk {}", "磁盘 {}", percent(used)),
-        }}, {match sample.is_unhealthy {
-            true => say!(lang, "my last write failed", "最近一次写入失败"),
-            false => say!(lang, "{} requests since the start, {} failed", "启动以来 {} 个请求，失败 {} 个", sample.requests, sample.failed),
-        }};
-        Report { firing, .. } if firing.is_empty() => Periodic Asks "ok" "on_report" ("no alert", "没有告警");
-        Report { firing, .. } => Control Asks "!" "on_report" ("alert: {}", "告警：{}", firing.last().map_or("", |it| brief(*it, lang))),
-            ("alerts: {}", "告警：{} 个", firing.len());
-        CleanUp => Data Asks "C" "clean_up" ("delete half", "删除一半"), ("delete half of your data", "删除一半数据");
+        Request { .. } => {
+            kind: Client, exchange: Asks, letters: "R", handler: "serve",
+            label: ("request", "请求"),
+            description: ("a user's request", "用户的请求"),
+        }
+        Answer { ok: true, .. } => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "on_answer",
+            label: ("done", "完成"),
+        }
+        Answer { .. } => {
+            kind: Client, exchange: Answers, letters: "E", handler: "on_answer",
+            label: ("reply", "答复"), badge: (say!(lang, "error", "出错"), FAILED),
+            description: ("error", "出错"),
+        }
+        Scrape { .. } => {
+            kind: Periodic, exchange: Asks, letters: "?", handler: "answer_scrape",
+            label: ("your numbers?", "询问数据"),
+            description: ("what are your numbers?", "你的数据是多少？"),
+        }
+        Sample { sample, .. } => {
+            kind: Periodic, exchange: Acks, letters: "#", handler: "take_sample",
+            label: {match (sample.used_ppm, sample.failed, sample.requests) {
+                (0, 0, count) => say!(lang, "counter: {count}", "计数器：{count}"),
+                (0, failed, count) => say!(lang, "{failed} of {count} failed", "失败 {failed}/{count}"),
+                (used, ..) => say!(lang, "disk {}", "磁盘 {}", percent(used)),
+            }},
+            description: {match sample.is_unhealthy {
+                true => say!(lang, "my last write failed", "最近一次写入失败"),
+                false => say!(lang, "{} requests since the start, {} failed", "启动以来 {} 个请求，失败 {} 个", sample.requests, sample.failed),
+            }},
+        }
+        Report { firing, .. } if firing.is_empty() => {
+            kind: Periodic, exchange: Asks, letters: "ok", handler: "on_report",
+            label: ("no alert", "没有告警"),
+        }
+        Report { firing, .. } => {
+            kind: Control, exchange: Asks, letters: "!", handler: "on_report",
+            label: ("alert: {}", "告警：{}", firing.last().map_or("", |it| brief(*it, lang))),
+            description: ("alerts: {}", "告警：{} 个", firing.len()),
+        }
+        CleanUp => {
+            kind: Data, exchange: Asks, letters: "C", handler: "clean_up",
+            label: ("delete half", "删除一半"),
+            description: ("delete half of your data", "删除一半数据"),
+        }
     }}
 }
 
@@ -59,14 +88,25 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 #[rustfmt::skip]
 pub fn note(note: &Note, world: Option<&World<Monitoring>>, lang: Lang) -> NoteRow {
     kit::notes! { world, lang, match note {
-        Note::Fires { alert: it } => Major ("raises the alert “{}”", "发出告警“{}”", alert(world, *it, lang)),
-            mark Role, moment "alert" "告警", begins ("alert: {}", "告警：{}", brief(*it, lang)) {FAILED};
-        Note::Resolved { alert: it } => Major ("ends the alert “{}”", "解除告警“{}”", alert(world, *it, lang)),
-            mark Role, moment "alert ends" "告警解除", ends state;
-        Note::Woken { alert: it } => Major ("is woken by the alert “{}”", "被告警“{}”叫醒", alert(world, *it, lang)),
-            mark Commit, moment "woken" "被叫醒";
-        Note::MonitorMissing => Major ("times out waiting for the monitor's next report", "等待监控器的下一份报告超时"),
-            mark Commit, moment "no reports" "没有报告";
+        Note::Fires { alert: it } => {
+            rank: Major, text: ("raises the alert “{}”", "发出告警“{}”", alert(world, *it, lang)),
+            timeline_mark: Role,
+            history_label: ("alert", "告警"),
+            begins_state: ("alert: {}", "告警：{}", brief(*it, lang)),
+            tint: FAILED,
+        }
+        Note::Resolved { alert: it } => {
+            rank: Major, text: ("ends the alert “{}”", "解除告警“{}”", alert(world, *it, lang)),
+            timeline_mark: Role, history_label: ("alert ends", "告警解除"), ends_state: true,
+        }
+        Note::Woken { alert: it } => {
+            rank: Major, text: ("is woken by the alert “{}”", "被告警“{}”叫醒", alert(world, *it, lang)),
+            timeline_mark: Commit, history_label: ("woken", "被叫醒"),
+        }
+        Note::MonitorMissing => {
+            rank: Major, text: ("times out waiting for the monitor's next report", "等待监控器的下一份报告超时"),
+            timeline_mark: Commit, history_label: ("no reports", "没有报告"),
+        }
     }}
 }
 

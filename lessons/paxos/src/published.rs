@@ -15,8 +15,8 @@ fn chooses<const VALUE: Value>() -> impl Monitor<Paxos> {
 #[rustfmt::skip]
 pub fn runs() -> Vec<Refutation<Paxos>> {
     vec![
-        mistake!("late-accept", "published.late-accept", ["nodes" = 3], chooses::<2>()),
-        mistake!("late-promise", "published.late-promise", ["nodes" = 3, "ballot_timeout_ms" = 1_000], chooses::<2>()),
-        mistake!("same-ballot-again", "published.same-ballot-again", ["nodes" = 3], chooses::<1>()),
+        mistake!("late-accept", script: "published.late-accept", settings: ["nodes" = 3], chooses::<2>()),
+        mistake!("late-promise", script: "published.late-promise", settings: ["nodes" = 3, "ballot_timeout_ms" = 1_000], chooses::<2>()),
+        mistake!("same-ballot-again", script: "published.same-ballot-again", settings: ["nodes" = 3], chooses::<1>()),
     ]
 }

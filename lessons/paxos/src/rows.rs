@@ -15,34 +15,85 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     let chip = |decree: Decree| (value_words(decree, lang), value_tint(decree));
     kit::messages! { wanted, match message {
-        Prepare { ballot, from } => Vote Asks "1a" "on_prepare" ("prepare ballot {ballot}", "准备：提案编号 {ballot}"),
-            ("1a prepare, ballot {ballot}, from instance {from} on", "1a 准备，编号 {ballot}，自实例 {from} 起");
-        Promise { ballot, votes } if votes.is_empty() => Vote Answers "1b" "on_promise"
-            ("promise {ballot} · no value", "承诺 {ballot} · 没有值"),
-            ("1b promise for ballot {ballot}; accepted nothing", "1b 承诺编号 {ballot}；尚未接受任何值");
-        Promise { ballot, votes } => Vote Answers "1b" "on_promise"
-            ("promise {ballot} · has", "承诺 {ballot} · 接受过") + {chip(votes[votes.len() - 1].1.decree)},
-            {reporting(*ballot, votes[votes.len() - 1], lang)};
-        Reject { ballot, promised } => Vote Answers "no" "on_reject" ("no: promised {promised}", "拒绝：已承诺 {promised}"),
-            ("refuses ballot {ballot}: {promised} was promised", "拒绝编号 {ballot}：已承诺 {promised}");
-        Accept { ballot, instance, decree } => Data Asks "2a" "on_accept" ("accept {ballot}", "请接受 {ballot}") + {chip(*decree)},
-            ("2a accept {}, ballot {ballot}, instance {instance}", "2a 请接受 {}，编号 {ballot}，实例 {instance}", brief(*decree));
-        Accepted { instance, vote: Vote { ballot, decree } } => Data Answers "2b" "on_accepted"
-            ("accepted {ballot}", "已接受 {ballot}") + {chip(*decree)},
-            ("2b accepted {}, ballot {ballot}, instance {instance}", "2b 已接受 {}，编号 {ballot}，实例 {instance}", brief(*decree));
-        Chosen { decrees } => Control Asks "ok" "learn"
-            ("chosen", "已选定") + {chip(decrees.last().map_or(Decree::NoOp, |(_, decree)| *decree))}, {chosen(decrees, lang)};
-        Learn { from } => Control Asks "?" "on_learn" ("what is chosen?", "选定了什么？"),
-            ("what was chosen from instance {from} on?", "自实例 {from} 起选定了什么？");
-        Heartbeat { ballot, through } => Periodic Asks "H" "on_heartbeat" ("heartbeat {ballot}", "心跳 {ballot}"),
-            ("heartbeat, ballot {ballot}; known up to instance {through}", "心跳，编号 {ballot}；已知到实例 {through}");
-        ClientRequest { sequence, command } => Client Asks "C" "on_client_request" ("do", "请执行") + {chip(asked(*command))},
-            {register::asked(*sequence, *command, lang)};
-        ClientReply { sequence, reply } => Client Answers "R" "on_reply" ("reply: {}", "答复：{}", register::reply(*reply, lang)),
-            {register::answered(*sequence, *reply, lang)};
-        Redirect { leader: Some(leader), .. } => Client Answers "→" "on_redirect" ("not the leader", "我不是领导者"),
-            ("ask proposer {}", "请找 {} 号提议者", u32::from(leader.0) + 1);
-        Redirect { .. } => Client Answers "→" "on_redirect" ("not the leader", "我不是领导者"), ("no leader known", "不知道谁是领导者");
+        Prepare { ballot, from } => {
+            kind: Vote, exchange: Asks, letters: "1a", handler: "on_prepare",
+            label: ("prepare ballot {ballot}", "准备：提案编号 {ballot}"),
+            description: (
+                "1a prepare, ballot {ballot}, from instance {from} on",
+                "1a 准备，编号 {ballot}，自实例 {from} 起",
+            ),
+        }
+        Promise { ballot, votes } if votes.is_empty() => {
+            kind: Vote, exchange: Answers, letters: "1b", handler: "on_promise",
+            label: ("promise {ballot} · no value", "承诺 {ballot} · 没有值"),
+            description: ("1b promise for ballot {ballot}; accepted nothing", "1b 承诺编号 {ballot}；尚未接受任何值"),
+        }
+        Promise { ballot, votes } => {
+            kind: Vote, exchange: Answers, letters: "1b", handler: "on_promise",
+            label: ("promise {ballot} · has", "承诺 {ballot} · 接受过"), badge: chip(votes[votes.len() - 1].1.decree),
+            description: {reporting(*ballot, votes[votes.len() - 1], lang)},
+        }
+        Reject { ballot, promised } => {
+            kind: Vote, exchange: Answers, letters: "no", handler: "on_reject",
+            label: ("no: promised {promised}", "拒绝：已承诺 {promised}"),
+            description: ("refuses ballot {ballot}: {promised} was promised", "拒绝编号 {ballot}：已承诺 {promised}"),
+        }
+        Accept { ballot, instance, decree } => {
+            kind: Data, exchange: Asks, letters: "2a", handler: "on_accept",
+            label: ("accept {ballot}", "请接受 {ballot}"), badge: chip(*decree),
+            description: (
+                "2a accept {}, ballot {ballot}, instance {instance}",
+                "2a 请接受 {}，编号 {ballot}，实例 {instance}",
+                brief(*decree),
+            ),
+        }
+        Accepted { instance, vote: Vote { ballot, decree } } => {
+            kind: Data, exchange: Answers, letters: "2b", handler: "on_accepted",
+            label: ("accepted {ballot}", "已接受 {ballot}"), badge: chip(*decree),
+            description: (
+                "2b accepted {}, ballot {ballot}, instance {instance}",
+                "2b 已接受 {}，编号 {ballot}，实例 {instance}",
+                brief(*decree),
+            ),
+        }
+        Chosen { decrees } => {
+            kind: Control, exchange: Asks, letters: "ok", handler: "learn",
+            label: ("chosen", "已选定"), badge: chip(decrees.last().map_or(Decree::NoOp, |(_, decree)| *decree)),
+            description: {chosen(decrees, lang)},
+        }
+        Learn { from } => {
+            kind: Control, exchange: Asks, letters: "?", handler: "on_learn",
+            label: ("what is chosen?", "选定了什么？"),
+            description: ("what was chosen from instance {from} on?", "自实例 {from} 起选定了什么？"),
+        }
+        Heartbeat { ballot, through } => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_heartbeat",
+            label: ("heartbeat {ballot}", "心跳 {ballot}"),
+            description: (
+                "heartbeat, ballot {ballot}; known up to instance {through}",
+                "心跳，编号 {ballot}；已知到实例 {through}",
+            ),
+        }
+        ClientRequest { sequence, command } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "on_client_request",
+            label: ("do", "请执行"), badge: chip(asked(*command)),
+            description: {register::asked(*sequence, *command, lang)},
+        }
+        ClientReply { sequence, reply } => {
+            kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
+            label: ("reply: {}", "答复：{}", register::reply(*reply, lang)),
+            description: {register::answered(*sequence, *reply, lang)},
+        }
+        Redirect { leader: Some(leader), .. } => {
+            kind: Client, exchange: Answers, letters: "→", handler: "on_redirect",
+            label: ("not the leader", "我不是领导者"),
+            description: ("ask proposer {}", "请找 {} 号提议者", u32::from(leader.0) + 1),
+        }
+        Redirect { .. } => {
+            kind: Client, exchange: Answers, letters: "→", handler: "on_redirect",
+            label: ("not the leader", "我不是领导者"),
+            description: ("no leader known", "不知道谁是领导者"),
+        }
     }}
 }
 
@@ -64,40 +115,114 @@ fn chosen(decrees: &[(Instance, Decree)], lang: Lang) -> String {
 pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
     use Note::*;
     let mut row = kit::notes! { world, lang, match note {
-        Prepared { ballot } => Minor ("asks the acceptors for promises in ballot {ballot}", "以编号 {ballot} 请求接受者承诺"),
-            repeated ("asks for promises in # ballots, the last being {ballot}", "先后以 # 个编号请求承诺，最后一个是 {ballot}"),
-            mark Role, begins ("asks for promises", "请求承诺") {Tint(7)};
-        Promised { ballot } => Detail ("promises to accept nothing below ballot {ballot}", "承诺不再接受编号小于 {ballot} 的提案");
-        Refused { ballot, promised } => Minor
-            ("refuses ballot {ballot}, having promised the higher ballot {promised}", "已承诺更高的编号 {promised}，因此拒绝编号 {ballot}");
+        Prepared { ballot } => {
+            rank: Minor, text: ("asks the acceptors for promises in ballot {ballot}", "以编号 {ballot} 请求接受者承诺"),
+            text_if_repeated: (
+                "asks for promises in # ballots, the last being {ballot}",
+                "先后以 # 个编号请求承诺，最后一个是 {ballot}",
+            ),
+            timeline_mark: Role, begins_state: ("asks for promises", "请求承诺"), tint: Tint(7),
+        }
+        Promised { ballot } => {
+            rank: Detail,
+            text: ("promises to accept nothing below ballot {ballot}", "承诺不再接受编号小于 {ballot} 的提案"),
+        }
+        Refused { ballot, promised } => {
+            rank: Minor,
+            text: (
+                "refuses ballot {ballot}, having promised the higher ballot {promised}",
+                "已承诺更高的编号 {promised}，因此拒绝编号 {ballot}",
+            ),
+        }
         // Where ballots are not unique, the other one need not be higher.
-        Preempted { ballot, by } => Major ("gives up its ballot {ballot} on hearing of {}ballot {by}", "得知有{}编号 {by}，放弃自己的编号 {ballot}",
-            if by > ballot { lang.pick("the higher ", "更高的") } else { lang.pick("a rival's ", "对手的") }),
-            mark Role, moment "outbid" "被抢先", ends state;
-        TimedOut { ballot } => Minor ("stops waiting for a quorum and gives up ballot {ballot}", "不再等待法定人数的答复，放弃编号 {ballot}"),
-            repeated ("gives up # ballots for lack of a quorum, the last being {ballot}", "等不到法定人数，先后放弃 # 个编号，最后一个是 {ballot}"),
-            moment "timeout" "超时", ends state;
-        BecameLeader { ballot } => Major ("becomes leader with ballot {ballot}", "以编号 {ballot} 成为领导者"),
-            mark Role, moment "leads" "成为领导者", begins ("leads", "领导") {tint(*ballot)};
-        Proposed { instance, ballot, decree, reported: true } => Major
-            ("adopts {} from an acceptor's promise and proposes it in ballot {ballot}", "沿用承诺中报告的值，以编号 {ballot} 提出{}",
-                subject(*instance, *decree, lang)), moment "adopts" "沿用";
-        Proposed { instance, ballot, decree, .. } => Minor
-            ("proposes {} in ballot {ballot}", "以编号 {ballot} 提出{}", subject(*instance, *decree, lang));
-        Accepted { instance, vote } => Minor
-            ("accepts {} in ballot {of}", "以编号 {of} 接受{}", subject(*instance, vote.decree, lang), of = vote.ballot);
-        Learned { instance, decree } => Major ("learns that {} is chosen", "得知选定了{}", subject(*instance, *decree, lang)),
-            mark Commit, moment "learns" "得知";
-        DuplicateIgnored { sequence, client } => Minor ("has already applied request {sequence} of {} and does not apply it again",
-            "已应用过 {} 的请求 {sequence}，不再重复", name(world.protocol(), *client));
-        ClientRetried { sequence, to } => Minor ("has no result for request {sequence} yet and sends it to {}",
-            "尚未得到请求 {sequence} 的结果，改试 {}", name(world.protocol(), *to));
-        ClientRedirected { sequence, to } => Minor ("is redirected and sends request {sequence} to {}",
-            "按指引把请求 {sequence} 改发给 {}", name(world.protocol(), *to));
-        ClientGaveUp { sequence } => Detail
-            ("gives up on request {sequence} without knowing whether it took effect", "放弃请求 {sequence}，不知道它是否已经生效");
-        QueueFull => Minor ("has too many requests waiting and refuses another", "因排队的请求过多而拒绝新的请求");
-        NotForMe => Minor ("does not accept such a request", "不接受这样的请求");
+        Preempted { ballot, by } => {
+            rank: Major,
+            text: (
+                "gives up its ballot {ballot} on hearing of {}ballot {by}",
+                "得知有{}编号 {by}，放弃自己的编号 {ballot}",
+                if by > ballot { lang.pick("the higher ", "更高的") } else { lang.pick("a rival's ", "对手的") },
+            ),
+            timeline_mark: Role, history_label: ("outbid", "被抢先"), ends_state: true,
+        }
+        TimedOut { ballot } => {
+            rank: Minor,
+            text: (
+                "stops waiting for a quorum and gives up ballot {ballot}",
+                "不再等待法定人数的答复，放弃编号 {ballot}",
+            ),
+            text_if_repeated: (
+                "gives up # ballots for lack of a quorum, the last being {ballot}",
+                "等不到法定人数，先后放弃 # 个编号，最后一个是 {ballot}",
+            ),
+            history_label: ("timeout", "超时"), ends_state: true,
+        }
+        BecameLeader { ballot } => {
+            rank: Major, text: ("becomes leader with ballot {ballot}", "以编号 {ballot} 成为领导者"),
+            timeline_mark: Role,
+            history_label: ("leads", "成为领导者"),
+            begins_state: ("leads", "领导"),
+            tint: tint(*ballot),
+        }
+        Proposed { instance, ballot, decree, reported: true } => {
+            rank: Major,
+            text: (
+                "adopts {} from an acceptor's promise and proposes it in ballot {ballot}",
+                "沿用承诺中报告的值，以编号 {ballot} 提出{}",
+                subject(*instance, *decree, lang),
+            ),
+            history_label: ("adopts", "沿用"),
+        }
+        Proposed { instance, ballot, decree, .. } => {
+            rank: Minor,
+            text: ("proposes {} in ballot {ballot}", "以编号 {ballot} 提出{}", subject(*instance, *decree, lang)),
+        }
+        Accepted { instance, vote } => {
+            rank: Minor,
+            text: (
+                "accepts {} in ballot {of}",
+                "以编号 {of} 接受{}",
+                subject(*instance, vote.decree, lang), of = vote.ballot,
+            ),
+        }
+        Learned { instance, decree } => {
+            rank: Major, text: ("learns that {} is chosen", "得知选定了{}", subject(*instance, *decree, lang)),
+            timeline_mark: Commit, history_label: ("learns", "得知"),
+        }
+        DuplicateIgnored { sequence, client } => {
+            rank: Minor,
+            text: (
+                "has already applied request {sequence} of {} and does not apply it again",
+                "已应用过 {} 的请求 {sequence}，不再重复",
+                name(world.protocol(), *client),
+            ),
+        }
+        ClientRetried { sequence, to } => {
+            rank: Minor,
+            text: (
+                "has no result for request {sequence} yet and sends it to {}",
+                "尚未得到请求 {sequence} 的结果，改试 {}",
+                name(world.protocol(), *to),
+            ),
+        }
+        ClientRedirected { sequence, to } => {
+            rank: Minor,
+            text: (
+                "is redirected and sends request {sequence} to {}",
+                "按指引把请求 {sequence} 改发给 {}",
+                name(world.protocol(), *to),
+            ),
+        }
+        ClientGaveUp { sequence } => {
+            rank: Detail,
+            text: (
+                "gives up on request {sequence} without knowing whether it took effect",
+                "放弃请求 {sequence}，不知道它是否已经生效",
+            ),
+        }
+        QueueFull => {
+            rank: Minor, text: ("has too many requests waiting and refuses another", "因排队的请求过多而拒绝新的请求"),
+        }
+        NotForMe => { rank: Minor, text: ("does not accept such a request", "不接受这样的请求") }
     }};
     match note {
         Proposed { decree: Decree::Value(_), .. } => {

@@ -120,7 +120,7 @@ fn all_accepts(seen: &Seen<'_, Paxos>) -> Option<Subject> {
 }
 
 fn quorum(seen: &Seen<'_, Paxos>) -> Option<Subject> {
-    seen.at_end(Subject::Set(0))
+    seen.once_card_reached(Subject::Set(0))
 }
 
 /// A fact of the learner. The acceptors that it rests on stay bright.

@@ -14,40 +14,40 @@ use kit::{Memory, add_once, checklist, mistake, noted, notes, task, when};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Paxos>> {
     vec![
-        task!("overruled", ["mode" = "single", "variant" = "none"], |world, _, it: Progress| {
+        task!("overruled", settings: ["mode" = "single", "variant" = "none"], |world, _, it: Progress| {
             it.values(world) >= 2 => ("2 different values were accepted (now {})", "有 2 个不同的值被接受过（目前：{}）", it.values(world));
             chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
         }),
-        task!("unknown", ["mode" = "single", "variant" = "none"], |world, _| {
+        task!("unknown", settings: ["mode" = "single", "variant" = "none"], |world, _| {
             news(world) == 0 => ("no votes or announcements are on their way (now {})", "没有投票或选定通知在途（目前：{}）", news(world));
             knowers(world) == 0 => ("no machines know a chosen value (now {})", "没有机器知道选定的值（目前：{}）", knowers(world));
             chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
         }),
-        task!("duel", ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0], |world, _, it: Progress| {
+        task!("duel", settings: ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0], |world, _, it: Progress| {
             chosen(world).is_none() => (|lang| with_choice("nothing is chosen", "尚未选定任何值", world, lang));
             it.abandoned >= 8 => ("8 ballots are abandoned for higher ones (now {})", "8 个提案因更高的编号而放弃（目前：{}）", it.abandoned);
         }),
-        task!("two-leaders", ["mode" = "multi", "variant" = "none"], |world, _| {
+        task!("two-leaders", settings: ["mode" = "multi", "variant" = "none"], |world, _| {
             milestone leaders(world).count() >= 1
                 => (|lang| with_names("one machine leads", "有一台机器是领导者", &mut leaders(world).take(1), world, lang));
             leaders(world).count() >= 2
                 => (|lang| with_names("another leads at the same time", "另一台同时也是领导者", &mut leaders(world).skip(1), world, lang));
             lasts Micros::from_s(1);
         }),
-        task!("gap", ["mode" = "multi", "variant" = "none", "clients" = 2], |_, step| {
+        task!("gap", settings: ["mode" = "multi", "variant" = "none", "clients" = 2], |_, step| {
             milestone once noted(step, |_, note| matches!(note, Note::Proposed { decree: Decree::NoOp, .. }))
                 => ("a new leader proposes a no-op for a gap", "新领导者为空缺提出空操作");
             noted(step, |_, note| matches!(note, Note::Learned { decree: Decree::NoOp, .. }))
                 => ("a machine learns that it is chosen", "有机器得知它已被选定");
         }),
-        task!("break-promise", ["mode" = "single", "variant" = "promise-forgotten"], breaks "one-chosen"),
-        task!("break-votes", ["mode" = "single", "variant" = "votes-ignored"], breaks "one-chosen"),
-        task!("break-quorums", ["mode" = "single", "variant" = "quorums-apart"], breaks "one-chosen"),
-        task!("break-ballots", ["mode" = "single", "variant" = "same-ballot"], breaks "one-chosen"),
-        task!("break-accept", ["mode" = "single", "variant" = "accept-promises-nothing", "nodes" = 3, "proposers" = 2], breaks "one-chosen"),
-        task!("break-restart", ["mode" = "single", "variant" = "ballot-reused", "nodes" = 3], breaks "one-chosen"),
-        task!("build-promise", ["rule" = "promise", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
-        task!("build-value", ["rule" = "value", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
+        task!("break-promise", settings: ["mode" = "single", "variant" = "promise-forgotten"], breaks "one-chosen"),
+        task!("break-votes", settings: ["mode" = "single", "variant" = "votes-ignored"], breaks "one-chosen"),
+        task!("break-quorums", settings: ["mode" = "single", "variant" = "quorums-apart"], breaks "one-chosen"),
+        task!("break-ballots", settings: ["mode" = "single", "variant" = "same-ballot"], breaks "one-chosen"),
+        task!("break-accept", settings: ["mode" = "single", "variant" = "accept-promises-nothing", "nodes" = 3, "proposers" = 2], breaks "one-chosen"),
+        task!("break-restart", settings: ["mode" = "single", "variant" = "ballot-reused", "nodes" = 3], breaks "one-chosen"),
+        task!("build-promise", settings: ["rule" = "promise", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
+        task!("build-value", settings: ["rule" = "value", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
     ]
 }
 
@@ -55,13 +55,13 @@ pub fn tasks() -> Vec<Task<Paxos>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Paxos>> {
     vec![
-        mistake!("highest-wins", "highest-wins", [], when(highest_ballot_gives_way)),
-        mistake!("promise-elects", "promise-elects", [], when(quorum_was_not_enough)),
-        mistake!("accepted-is-chosen", "overruled", [], solves "overruled"),
-        mistake!("chosen-is-known", "unknown", [], solves "unknown"),
-        mistake!("always-ends", "duel", ["proposers" = 5, "backoff_ms" = 0], solves "duel"),
-        mistake!("one-leader", "two-leaders", ["mode" = "multi"], solves "two-leaders"),
-        mistake!("most-votes", "most-votes", [], when(most_reports_lose)),
+        mistake!("highest-wins", script: "highest-wins", settings: [], when(highest_ballot_gives_way)),
+        mistake!("promise-elects", script: "promise-elects", settings: [], when(quorum_was_not_enough)),
+        mistake!("accepted-is-chosen", script: "overruled", settings: [], solves "overruled"),
+        mistake!("chosen-is-known", script: "unknown", settings: [], solves "unknown"),
+        mistake!("always-ends", script: "duel", settings: ["proposers" = 5, "backoff_ms" = 0], solves "duel"),
+        mistake!("one-leader", script: "two-leaders", settings: ["mode" = "multi"], solves "two-leaders"),
+        mistake!("most-votes", script: "most-votes", settings: [], when(most_reports_lose)),
     ]
 }
 

@@ -15,7 +15,7 @@ use engine::sim::{InFlight, NodeId, World};
 use kit::register::client_rows;
 use kit::scene::{self, Cell, Column, Dot, NodeKind, NodeTable, Pictogram, Point, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Logs, NodeFacts, Params, Picture, Place, ReadHistory, ViewRow};
-use kit::{NOBODY, arc, joined, placed, row};
+use kit::{NOBODY, arc, disk_row, joined, memory_row, placed, row};
 
 /// How many cells of a sequence the stage shows: the last.
 const CELLS_MAX: usize = 5;
@@ -298,14 +298,14 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
         let votes = disk.votes.iter().map(voted);
         let promised = machine.map_or(disk.promised, |machine| machine.promised);
         rows.push(row("promised", joined(ballot(promised), ""), promised == disk.promised));
-        rows.push(row("accepted[]", listed(votes), true));
+        rows.push(disk_row("accepted[]", listed(votes)));
     }
     if roles.proposer {
-        rows.push(row("tried", disk.tried.to_string(), true));
+        rows.push(disk_row("tried", disk.tried.to_string()));
     }
     if roles.proposer || roles.learner {
         let ledger = disk.ledger.iter().map(|(i, value)| valued(i, *value));
-        rows.push(row("ledger[]", listed(ledger), true));
+        rows.push(disk_row("ledger[]", listed(ledger)));
     }
     let Some(machine) = machine else {
         return rows;
@@ -317,10 +317,10 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
         let open = open.map(|(i, open)| valued(i, open.decree));
         let reported = proposer.reported.iter().map(voted);
         rows.extend([
-            row("ballot", joined(ballot(proposer.ballot), ""), false),
-            row("promises", listed(names), false),
-            row("reported[]", listed(reported), false),
-            row("proposed[]", listed(open), false),
+            memory_row("ballot", joined(ballot(proposer.ballot), "")),
+            memory_row("promises", listed(names)),
+            memory_row("reported[]", listed(reported)),
+            memory_row("proposed[]", listed(open)),
         ]);
     }
     if roles.proposer || roles.learner {
@@ -330,16 +330,16 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
                 format!("{i}: {of} {value} ({})", vote.ballot)
             })
         });
-        rows.push(row("votes[]", listed(votes), false));
+        rows.push(memory_row("votes[]", listed(votes)));
     }
     if paxos.mode == Mode::Multi && roles.proposer {
         let values = machine.register.values.iter();
         let values = values.map(|(key, value)| format!("{key}={value}"));
         let leader = joined(machine.leader.map(|id| name(paxos, id)), "");
         rows.extend([
-            row("leader", leader, false),
-            row("applied", machine.applied.to_string(), false),
-            row("register", listed(values), false),
+            memory_row("leader", leader),
+            memory_row("applied", machine.applied.to_string()),
+            memory_row("register", listed(values)),
         ]);
     }
     rows

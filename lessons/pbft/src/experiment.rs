@@ -4,9 +4,10 @@ use crate::protocol::{CLIENT, Pbft, Request, Variant};
 use engine::i18n::Text;
 use engine::sim::{Micros, What, World};
 use kit::ask;
+use kit::scene::Tint;
 use kit::session::Params;
-use kit::session::experiment::{Experiment, Summary};
-use kit::sweep::{axis, curve, line};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
+use kit::sweep::axis;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -17,14 +18,14 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &[],
     points: |_| vec![4.0, 7.0, 10.0, 16.0, 22.0, 31.0],
     series: |_| vec![
-        line(Text::new("PBFT", "PBFT"), 4),
-        line(Text::new("a trusted primary, without votes", "信任主节点，不投票"), 3),
+        Series { label: Text::new("PBFT", "PBFT"), tint: Tint(4) },
+        Series { label: Text::new("a trusted primary, without votes", "信任主节点，不投票"), tint: Tint(3) },
     ],
     trial: messages,
     summary: Summary::Mean,
     theory: &[
-        curve(Text::new("2n(n − 1)", "2n(n − 1)"), 4, 0, |_, n| Some(2.0 * n * (n - 1.0))),
-        curve(Text::new("n − 1", "n − 1"), 3, 1, |_, n| Some(n - 1.0)),
+        Theory { label: Text::new("2n(n − 1)", "2n(n − 1)"), tint: Tint(4), about: Some(0), value: |_, n| Some(2.0 * n * (n - 1.0)) },
+        Theory { label: Text::new("n − 1", "n − 1"), tint: Tint(3), about: Some(1), value: |_, n| Some(n - 1.0) },
     ],
     trials: 3,
 }];

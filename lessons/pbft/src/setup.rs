@@ -16,65 +16,104 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-commit" "No commit phase" "没有提交阶段"
-        [] breaks "agreement" in 300, shown [] by 1;
-    "counts-messages" "Counts votes, not voters" "数票，不数投票者"
-        [] breaks "agreement" in 300, shown [] by 1;
-    "two-f-plus-one" "A quorum is always 2f + 1" "法定人数总是 2f + 1"
-        ["nodes" = 5] breaks "agreement" in 300, shown [] by 1;
-    "forgets-proof" "A view change has no proof" "视图切换不带证明"
-        [] breaks "agreement" in 300, shown [] by 1;
-    "trusts-new-view" "Backups trust a new view" "备份节点轻信新视图"
-        ["liars" = "r2"] breaks "agreement" in 1_000, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoCommit => {
+        id: "no-commit",
+        label: ("No commit phase", "没有提交阶段"),
+        breaks: "agreement",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::CountsMessages => {
+        id: "counts-messages",
+        label: ("Counts votes, not voters", "数票，不数投票者"),
+        breaks: "agreement",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::TwoFPlusOne => {
+        id: "two-f-plus-one",
+        label: ("A quorum is always 2f + 1", "法定人数总是 2f + 1"),
+        settings: ["nodes" = 5],
+        breaks: "agreement",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::ForgetsProof => {
+        id: "forgets-proof",
+        label: ("A view change has no proof", "视图切换不带证明"),
+        breaks: "agreement",
+        found_within_runs: 300,
+        example_seed: 1,
+    }
+    Variant::TrustsNewView => {
+        id: "trusts-new-view",
+        label: ("Backups trust a new view", "备份节点轻信新视图"),
+        settings: ["liars" = "r2"],
+        breaks: "agreement",
+        found_within_runs: 1_000,
+        example_seed: 1,
+    }
 }
 
-/// In the order of that table.
-const NAMED: [Variant; 6] = [
-    Variant::None,
-    Variant::NoCommit,
-    Variant::CountsMessages,
-    Variant::TwoFPlusOne,
-    Variant::ForgetsProof,
-    Variant::TrustsNewView,
-];
-
 built! {
-    "agree" {
-        Needed "voters" Variant::CountsMessages;
-        Idle "second" Variant::IgnoresSecondProposal;
-        Needed "commit" Variant::NoCommit;
-        Wrong "reply" Variant::FirstReply;
-        Needed "proof" Variant::ForgetsProof;
+    rule "agree" {
+        line "voters" => { role: Needed, if_left_out: Variant::CountsMessages }
+        line "second" => { role: Idle, if_included: Variant::IgnoresSecondProposal }
+        line "commit" => { role: Needed, if_left_out: Variant::NoCommit }
+        line "reply" => { role: Wrong, if_included: Variant::FirstReply }
+        line "proof" => { role: Needed, if_left_out: Variant::ForgetsProof }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 9] = [
-    param!("story", among ["liar" "Two proposals" "两个提议", "commit" "Why commit?" "为什么要提交？", "four" "Why four?" "为什么要四个？"], "liar",
-        "Story", "讲解",
-        "Chooses the story. The algorithm is the same in all.",
-        "选择讲解的内容，算法都相同。"),
+    param!("story",
+        among [
+            "liar" => ("Two proposals", "两个提议"),
+            "commit" => ("Why commit?", "为什么要提交？"),
+            "four" => ("Why four?", "为什么要四个？"),
+        ],
+        default: "liar",
+        label: ("Story", "讲解"),
+        help: ("Chooses the story. The algorithm is the same in all.", "选择讲解的内容，算法都相同。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("nodes", 3..=5, 4, "Replicas", "副本数",
-        "Four or five tolerate one liar, and three none.",
-        "四个或五个能容忍一个说谎者，三个则不能。"),
-    param!("liars", among ["r1" "R1" "R1", "r2" "R2" "R2", "both" "R1 and R2" "R1 和 R2", "any" "Any replica" "任何副本"], "r1",
-        "Who can lie", "谁可以说谎",
-        "You and the search for failures can make these replicas lie. R1 is the first primary, and R2 the second.",
-        "你和故障搜索可以让这些副本说谎。R1 是第一个主节点，R2 是第二个。"),
-    param!("votes", flag, 1, "Replicas vote", "副本投票",
-        "Without votes, a replica executes whatever the primary proposes. One liar can then break the agreement.",
-        "不投票时，主节点提议什么，副本就执行什么。这样一个说谎者就能破坏一致。"),
-    param!("all", flag, 0, "Wait for all replicas", "等待所有副本",
-        "A quorum is then every replica, so one silent replica stops all.",
-        "法定人数就是全部副本，因此一个沉默的副本就能让大家停下。"),
-    param!("timeout_ms", 800..=3_000 "ms", 1_000, "Timeout", "超时时间",
-        "How long a replica waits in the first view. It doubles with each view, up to eight times.",
-        "副本在第一个视图中等待的时间。每换一个视图就加倍，最多到八倍。"),
-    param!(latency 1..=100, 50),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("nodes", 3..=5, default: 4,
+        label: ("Replicas", "副本数"),
+        help: ("Four or five tolerate one liar, and three none.", "四个或五个能容忍一个说谎者，三个则不能。")),
+    param!("liars",
+        among [
+            "r1" => ("R1", "R1"),
+            "r2" => ("R2", "R2"),
+            "both" => ("R1 and R2", "R1 和 R2"),
+            "any" => ("Any replica", "任何副本"),
+        ],
+        default: "r1",
+        label: ("Who can lie", "谁可以说谎"),
+        help: (
+            "You and the search for failures can make these replicas lie. R1 is the first primary, and R2 the second.",
+            "你和故障搜索可以让这些副本说谎。R1 是第一个主节点，R2 是第二个。",
+        )),
+    param!("votes", flag, default: 1,
+        label: ("Replicas vote", "副本投票"),
+        help: (
+            "Without votes, a replica executes whatever the primary proposes. One liar can then break the agreement.",
+            "不投票时，主节点提议什么，副本就执行什么。这样一个说谎者就能破坏一致。",
+        )),
+    param!("all", flag, default: 0,
+        label: ("Wait for all replicas", "等待所有副本"),
+        help: (
+            "A quorum is then every replica, so one silent replica stops all.",
+            "法定人数就是全部副本，因此一个沉默的副本就能让大家停下。",
+        )),
+    param!("timeout_ms", 800..=3_000 "ms", default: 1_000,
+        label: ("Timeout", "超时时间"),
+        help: (
+            "How long a replica waits in the first view. It doubles with each view, up to eight times.",
+            "副本在第一个视图中等待的时间。每换一个视图就加倍，最多到八倍。",
+        )),
+    param!(latency 1..=100, default: 50),
     param!("rule", built of RULES),
 ];
 
@@ -103,7 +142,7 @@ impl Lesson for This {
             votes: chosen.is_on("votes"),
             liars: chosen.place("liars", &[0b10, 0b100, 0b110, !1]),
             timeout: chosen.ms("timeout_ms"),
-            variants: kit::variants(params, &PARAMS, &NAMED),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -12,21 +12,21 @@ use kit::{Memory, checklist, mistake, task};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Pbft>> {
     vec![
-        task!("depose", ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, step, it: Progress| {
+        task!("depose", settings: ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, step, it: Progress| {
             never it.liars != 0 || step.iter().any(|record| record.crashed().is_some()) => ("no node lies or crashes", "没有节点说谎或崩溃");
             it.highest_proposed > 0 => ("a new primary proposes", "新的主节点发出提议");
         }),
-        task!("third", ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, _, it: Progress| {
+        task!("third", settings: ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, _, it: Progress| {
             it.highest_proposed >= 2 => ("the primary of view 2, or a later one, proposes", "视图 2 或更晚视图的主节点发出提议");
         }),
-        task!("views", ["variant" = "none", "nodes" = 4, "votes" = "on", "all" = "off"], |world, _, it: Progress| {
+        task!("views", settings: ["variant" = "none", "nodes" = 4, "votes" = "on", "all" = "off"], |world, _, it: Progress| {
             milestone it.has_honestly_executed(|_| true) => ("an honest replica executes", "一个诚实的副本执行");
             it.has_two_views() => (|lang| second_view_words(it, world, lang));
         }),
-        task!("pair", ["variant" = "none", "nodes" = 4, "liars" = "both", "votes" = "on", "all" = "off"], split()),
-        task!("five", ["variant" = "two-f-plus-one", "nodes" = 5, "liars" = "r1", "votes" = "on", "all" = "off"], split()),
-        task!("trust", ["variant" = "trusts-new-view", "nodes" = 4, "liars" = "r2", "votes" = "on", "all" = "off"], breaks "agreement"),
-        task!("build-agree", ["rule" = "agree", "variant" = "none", "nodes" = 4, "liars" = "r1", "votes" = "on", "all" = "off"], |_, _, it: Progress| {
+        task!("pair", settings: ["variant" = "none", "nodes" = 4, "liars" = "both", "votes" = "on", "all" = "off"], split()),
+        task!("five", settings: ["variant" = "two-f-plus-one", "nodes" = 5, "liars" = "r1", "votes" = "on", "all" = "off"], split()),
+        task!("trust", settings: ["variant" = "trusts-new-view", "nodes" = 4, "liars" = "r2", "votes" = "on", "all" = "off"], breaks "agreement"),
+        task!("build-agree", settings: ["rule" = "agree", "variant" = "none", "nodes" = 4, "liars" = "r1", "votes" = "on", "all" = "off"], |_, _, it: Progress| {
             it.is_answered => ("the client gets a result", "客户端得到结果");
         }),
     ]
@@ -35,9 +35,9 @@ pub fn tasks() -> Vec<Task<Pbft>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Pbft>> {
     vec![
-        mistake!("majority", "three", ["nodes" = 3], split()),
-        mistake!("one-round", "variant.no-commit", ["variant" = "no-commit"], breaks "agreement"),
-        mistake!("guilty", "depose", [], solves "depose"),
+        mistake!("majority", script: "three", settings: ["nodes" = 3], split()),
+        mistake!("one-round", script: "variant.no-commit", settings: ["variant" = "no-commit"], breaks "agreement"),
+        mistake!("guilty", script: "depose", settings: [], solves "depose"),
     ]
 }
 

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{arc, layouts, row, row_if};
+use kit::{arc, layouts, memory_row, row_if};
 
 const COLUMNS: &[Column] = &[
     Column::fact("view", ("view", "视图")),
@@ -25,19 +25,13 @@ impl Picture for PbftLesson {
             return layouts::ring((0..=replicas).map(NodeId), 3);
         }
         let line = |ids: &[u16], y| {
-            Zone::new(
-                Form::Line,
-                ids.iter().copied().map(NodeId),
-                Spot::new([0.24, y, 1.0, y], 220.0, 3),
-                Spot::new([0.0, y, 1.0, y], 142.0, 3),
-            )
+            Zone::of(Form::Line, ids.iter().copied().map(NodeId))
+                .on_laptop(Spot::on_stage().x(0.24..=1.0).y(y).box_width_px(220.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(142.0).box_rows(3))
         };
-        let client = Zone::new(
-            Form::Line,
-            [CLIENT],
-            Spot::new([0.0, 0.5, 0.0, 0.5], 150.0, 1),
-            Spot::new([0.5, 0.5, 0.5, 0.5], 110.0, 1),
-        );
+        let client = Zone::of(Form::Line, [CLIENT])
+            .on_laptop(Spot::on_stage().x(0.0).y(0.5).box_width_px(150.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.5).y(0.5).box_width_px(110.0).box_rows(1));
         vec![line(if replicas == 3 { &[1] } else { &[1, 4] }, 0.02), line(&[2, 3], 1.0), client]
     }
     fn table(_: &Params) -> Option<&'static NodeTable> {
@@ -90,7 +84,7 @@ fn client_facts(client: &Client, lang: Lang, facts: &mut NodeFacts) {
     };
     facts.show_as(label, result).inspect(|| {
         let replies = [Value::A, Value::B].map(|value| format!("{value:?}: {}", client.replies.count(value)));
-        [row(lang.pick("replies", "答复数"), replies.join(", "), false)]
+        [memory_row(lang.pick("replies", "答复数"), replies.join(", "))]
     });
     if let Some(value) = client.result {
         let count = client.replies.count(value);

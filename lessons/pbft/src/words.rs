@@ -19,30 +19,85 @@ pub fn chip(value: Value) -> (String, Tint) {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     kit::messages! { wanted, match message {
-        Request => Client Asks "Q" "on_requests" ("requests A, B", "请求 A、B");
-        Propose { value } => Data Asks "PP" "on_propose" ("propose", "提议") + {chip(*value)};
-        Prepare { value, .. } => Vote Answers "P" "on_prepare" ("prepare", "准备") + {chip(*value)};
-        Commit { value, .. } => Vote Asks "C" "on_commit" ("commit", "提交") + {chip(*value)};
-        ViewChange { view, proof: Some(proof) } => Control Answers "VC" "on_view_change" ("view {view}? proof", "换视图 {view}，证明") + {chip(proof.value)};
-        ViewChange { view, proof: None } => Control Answers "VC" "on_view_change" ("view {view}? no proof", "换视图 {view}，无证明");
-        NewView { view, value, .. } => Control Asks "NV" "on_new_view" ("new view {view}", "新视图 {view}") + {chip(*value)};
-        Decided { proof } => Data Answers "D" "execute" ("decided", "已定") + {chip(proof.value)};
-        Reply { value } => Client Answers "R" "on_reply" ("executed", "已执行") + {chip(*value)};
+        Request => {
+            kind: Client, exchange: Asks, letters: "Q", handler: "on_requests",
+            label: ("requests A, B", "请求 A、B"),
+        }
+        Propose { value } => {
+            kind: Data, exchange: Asks, letters: "PP", handler: "on_propose",
+            label: ("propose", "提议"), badge: chip(*value),
+        }
+        Prepare { value, .. } => {
+            kind: Vote, exchange: Answers, letters: "P", handler: "on_prepare",
+            label: ("prepare", "准备"), badge: chip(*value),
+        }
+        Commit { value, .. } => {
+            kind: Vote, exchange: Asks, letters: "C", handler: "on_commit",
+            label: ("commit", "提交"), badge: chip(*value),
+        }
+        ViewChange { view, proof: Some(proof) } => {
+            kind: Control, exchange: Answers, letters: "VC", handler: "on_view_change",
+            label: ("view {view}? proof", "换视图 {view}，证明"), badge: chip(proof.value),
+        }
+        ViewChange { view, proof: None } => {
+            kind: Control, exchange: Answers, letters: "VC", handler: "on_view_change",
+            label: ("view {view}? no proof", "换视图 {view}，无证明"),
+        }
+        NewView { view, value, .. } => {
+            kind: Control, exchange: Asks, letters: "NV", handler: "on_new_view",
+            label: ("new view {view}", "新视图 {view}"), badge: chip(*value),
+        }
+        Decided { proof } => {
+            kind: Data, exchange: Answers, letters: "D", handler: "execute",
+            label: ("decided", "已定"), badge: chip(proof.value),
+        }
+        Reply { value } => {
+            kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
+            label: ("executed", "已执行"), badge: chip(*value),
+        }
     }}
 }
 
 pub fn note(note: &Note, world: Option<&World<Pbft>>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Proposed(view, value) => Major ("proposes {value:?} in view {view}", "在视图 {view} 中提议 {value:?}"), mark Role, moment "proposes" "提议";
-        ProposedBoth => Major ("proposes A to some backups, and B to others", "向一些备份节点提议 A，向另一些提议 B"), mark Role, moment "proposes both" "两头提议";
-        Accepted(view, value) => Detail ("accepts {value:?} in view {view}", "在视图 {view} 中接受 {value:?}");
-        Refused(value) => Major ("refuses a new view, whose proofs do not allow {value:?}", "拒绝新视图，因为其中的证明不允许 {value:?}"), mark Role, moment "refuses" "拒绝";
-        Prepared(value) => Minor ("is prepared for {value:?}", "为 {value:?} 准备好了"), moment "prepared" "已准备好";
-        Executed(_, value) => Major ("executes {value:?}", "执行 {value:?}"), mark Commit, begins ("executed {value:?}", "已执行 {value:?}") {colour(*value)};
-        AskedForView(view) => Major ("asks for view {view}", "要求切换到视图 {view}"), mark Role, moment "view change" "视图切换";
-        AskedEveryone => Minor ("has no result, and sends its requests to every replica", "没有结果，把请求发给所有副本"), moment "asks all" "问所有副本";
-        Declined => Detail ("cannot take this request now", "现在不能受理这个请求");
+        Proposed(view, value) => {
+            rank: Major, text: ("proposes {value:?} in view {view}", "在视图 {view} 中提议 {value:?}"),
+            timeline_mark: Role, history_label: ("proposes", "提议"),
+        }
+        ProposedBoth => {
+            rank: Major, text: ("proposes A to some backups, and B to others", "向一些备份节点提议 A，向另一些提议 B"),
+            timeline_mark: Role, history_label: ("proposes both", "两头提议"),
+        }
+        Accepted(view, value) => {
+            rank: Detail, text: ("accepts {value:?} in view {view}", "在视图 {view} 中接受 {value:?}"),
+        }
+        Refused(value) => {
+            rank: Major,
+            text: (
+                "refuses a new view, whose proofs do not allow {value:?}",
+                "拒绝新视图，因为其中的证明不允许 {value:?}",
+            ),
+            timeline_mark: Role, history_label: ("refuses", "拒绝"),
+        }
+        Prepared(value) => {
+            rank: Minor, text: ("is prepared for {value:?}", "为 {value:?} 准备好了"),
+            history_label: ("prepared", "已准备好"),
+        }
+        Executed(_, value) => {
+            rank: Major, text: ("executes {value:?}", "执行 {value:?}"),
+            timeline_mark: Commit, begins_state: ("executed {value:?}", "已执行 {value:?}"), tint: colour(*value),
+        }
+        AskedForView(view) => {
+            rank: Major, text: ("asks for view {view}", "要求切换到视图 {view}"),
+            timeline_mark: Role, history_label: ("view change", "视图切换"),
+        }
+        AskedEveryone => {
+            rank: Minor,
+            text: ("has no result, and sends its requests to every replica", "没有结果，把请求发给所有副本"),
+            history_label: ("asks all", "问所有副本"),
+        }
+        Declined => { rank: Detail, text: ("cannot take this request now", "现在不能受理这个请求") }
     }}
 }
 

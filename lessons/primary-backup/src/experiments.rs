@@ -7,9 +7,10 @@ use engine::i18n::Text;
 use engine::protocols::served::{Served, Timer as Of};
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Random, Record, World, WorldConfig};
 use kit::register::FIRST_WRITE;
+use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, ParamKind, Params};
-use kit::sweep::{axis, curve, line, wrong};
+use kit::sweep::{axis, wrong};
 use kit::{answers, ask};
 
 /// The primary of every trial, and the server that follows it.
@@ -114,17 +115,27 @@ fn lost(params: &Params, ship_ms: f64, seed: u64) -> Option<f64> {
 }
 
 static LOST_THEORY: [Theory; 2] = [
-    curve(Text::new("theory", "理论值"), 5, 0, |params, ship_ms| Some(expected(params, ship_ms) / 2.0)),
+    Theory {
+        label: Text::new("theory", "理论值"),
+        tint: Tint(5),
+        about: Some(0),
+        value: |params, ship_ms| Some(expected(params, ship_ms) / 2.0),
+    },
     wrong(Text::new("“All writes of an interval”", "“整个间隔内的写入”"), |params, ship_ms| {
         Some(expected(params, ship_ms))
     }),
 ];
 
 static SPARED_THEORY: [Theory; 2] = [
-    curve(Text::new("theory", "理论值"), 5, 0, |params, ship_ms| {
-        let writes = expected(params, ship_ms);
-        (writes > 0.0).then(|| (1.0 - libm::exp(-writes)) / writes)
-    }),
+    Theory {
+        label: Text::new("theory", "理论值"),
+        tint: Tint(5),
+        about: Some(0),
+        value: |params, ship_ms| {
+            let writes = expected(params, ship_ms);
+            (writes > 0.0).then(|| (1.0 - libm::exp(-writes)) / writes)
+        },
+    },
     wrong(Text::new("“Always mid-interval”", "“总在间隔正中崩溃”"), |params, ship_ms| {
         Some(libm::exp(-expected(params, ship_ms) / 2.0))
     }),
@@ -165,11 +176,24 @@ fn longest_round_trip(backups: f64) -> f64 {
 }
 
 static LATENCY_THEORY: [Theory; 4] = [
-    curve(Text::new("theory: primary and backups", "理论值：一主多备"), 5, 0, |_, backups| {
-        (backups >= 1.0).then(|| 2.0 * MEAN_MS + longest_round_trip(backups))
-    }),
-    curve(Text::new("theory: chain", "理论值：链式"), 3, 1, |_, backups| Some((backups + 2.0) * MEAN_MS)),
-    curve(Text::new("theory: without waiting", "理论值：不等待"), 2, 2, |_, _| Some(2.0 * MEAN_MS)),
+    Theory {
+        label: Text::new("theory: primary and backups", "理论值：一主多备"),
+        tint: Tint(5),
+        about: Some(0),
+        value: |_, backups| (backups >= 1.0).then(|| 2.0 * MEAN_MS + longest_round_trip(backups)),
+    },
+    Theory {
+        label: Text::new("theory: chain", "理论值：链式"),
+        tint: Tint(3),
+        about: Some(1),
+        value: |_, backups| Some((backups + 2.0) * MEAN_MS),
+    },
+    Theory {
+        label: Text::new("theory: without waiting", "理论值：不等待"),
+        tint: Tint(2),
+        about: Some(2),
+        value: |_, _| Some(2.0 * MEAN_MS),
+    },
     wrong(Text::new("“A round trip for each backup”", "“每个备份多一次往返”"), |_, backups| {
         Some(2.0 * MEAN_MS * (backups + 1.0))
     }),
@@ -202,9 +226,12 @@ fn failover(params: &Params, missing: f64, seed: u64) -> Option<f64> {
 }
 
 static FAILOVER_THEORY: [Theory; 2] = [
-    curve(Text::new("theory", "理论值"), 5, 0, |params, missing| {
-        Some((missing - 0.5) * ms(ping(params)) + 2.0 * ms(DELAY))
-    }),
+    Theory {
+        label: Text::new("theory", "理论值"),
+        tint: Tint(5),
+        about: Some(0),
+        value: |params, missing| Some((missing - 0.5) * ms(ping(params)) + 2.0 * ms(DELAY)),
+    },
     wrong(Text::new("“Count from the crash”", "“从崩溃时算起”"), |params, missing| {
         Some(missing * ms(ping(params)))
     }),
@@ -213,7 +240,7 @@ static FAILOVER_THEORY: [Theory; 2] = [
 const SHIP: Axis = axis(Text::new("Time between two shipments", "两次发送之间的时间"), "ms");
 
 fn measured() -> Vec<Series> {
-    vec![line(Text::new("measured", "实测"), 5)]
+    vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
 fn ships(_: &Params) -> Vec<f64> {
@@ -260,9 +287,9 @@ const LATENCY: Experiment = Experiment {
     points: |_| (1..=6).map(f64::from).collect(),
     series: |_| {
         vec![
-            line(Text::new("primary and backups", "一主多备"), 5),
-            line(Text::new("chain", "链式"), 3),
-            line(Text::new("without waiting", "不等待"), 2),
+            Series { label: Text::new("primary and backups", "一主多备"), tint: Tint(5) },
+            Series { label: Text::new("chain", "链式"), tint: Tint(3) },
+            Series { label: Text::new("without waiting", "不等待"), tint: Tint(2) },
         ]
     },
     trial: |_, series, backups, seed| latency(series, backups, seed),

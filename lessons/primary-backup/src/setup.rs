@@ -19,104 +19,162 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "ack-early" "Answers before the backup has it" "备份还没有就答复"
-        [] breaks "nothing-lost" in 500, shown [] by 1;
-    "no-fencing" "Takes records of old views" "接受旧视图的记录"
-        [] breaks "one-history" in 500, shown [] by 1;
-    "alone" "The backup decides alone" "备份自行接管"
-        [] breaks "one-history" in 500, shown [] by 1;
-    "visible-early" "Shows what can still be lost" "让人读到仍可能丢失的值"
-        [] breaks "nothing-lost" in 500, shown [] by 1;
-    "forgets-and-leads" "Log in memory only" "日志只在内存里"
-        [] breaks "nothing-lost" in 500, shown [] by 1;
-    "keeps-suffix" "Keeps what was never answered" "保留从未答复的记录"
-        [] breaks "prefix" in 500, shown [] by 1;
-    "no-disk-identity" "Takes a new disk for the old one" "把新磁盘当成旧磁盘"
-        [] breaks "nothing-lost" in 500, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::AckEarly => {
+        id: "ack-early",
+        label: ("Answers before the backup has it", "备份还没有就答复"),
+        breaks: "nothing-lost",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::NoFencing => {
+        id: "no-fencing",
+        label: ("Takes records of old views", "接受旧视图的记录"),
+        breaks: "one-history",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::Alone => {
+        id: "alone",
+        label: ("The backup decides alone", "备份自行接管"),
+        breaks: "one-history",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::VisibleEarly => {
+        id: "visible-early",
+        label: ("Shows what can still be lost", "让人读到仍可能丢失的值"),
+        breaks: "nothing-lost",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::ForgetsAndLeads => {
+        id: "forgets-and-leads",
+        label: ("Log in memory only", "日志只在内存里"),
+        breaks: "nothing-lost",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::KeepsSuffix => {
+        id: "keeps-suffix",
+        label: ("Keeps what was never answered", "保留从未答复的记录"),
+        breaks: "prefix",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
+    Variant::NoDiskIdentity => {
+        id: "no-disk-identity",
+        label: ("Takes a new disk for the old one", "把新磁盘当成旧磁盘"),
+        breaks: "nothing-lost",
+        found_within_runs: 500,
+        example_seed: 1,
+    }
 }
 
 built! {
-    "answer" in ["clients" = 2, "write_every_ms" = 200] {
-        Wrong "majority" Variant::MajorityEnough;
-        Needed "all" Variant::AckEarly;
-        Idle "own" Variant::OwnDiskChecked;
-        Needed "read" Variant::VisibleEarly;
+    rule "answer", search_settings: ["clients" = 2, "write_every_ms" = 200] {
+        line "majority" => { role: Wrong, if_included: Variant::MajorityEnough }
+        line "all" => { role: Needed, if_left_out: Variant::AckEarly }
+        line "own" => { role: Idle, if_included: Variant::OwnDiskChecked }
+        line "read" => { role: Needed, if_left_out: Variant::VisibleEarly }
     }
-    "takeover" in ["clients" = 2, "write_every_ms" = 200] {
-        Needed "fence" Variant::NoFencing;
-        Wrong "alone" Variant::Alone;
-        Needed "wait" Variant::ServesAtOnce;
-        Idle "sender" Variant::SenderChecked;
-        Needed "replace" Variant::KeepsSuffix;
+    rule "takeover", search_settings: ["clients" = 2, "write_every_ms" = 200] {
+        line "fence" => { role: Needed, if_left_out: Variant::NoFencing }
+        line "alone" => { role: Wrong, if_included: Variant::Alone }
+        line "wait" => { role: Needed, if_left_out: Variant::ServesAtOnce }
+        line "sender" => { role: Idle, if_included: Variant::SenderChecked }
+        line "replace" => { role: Needed, if_left_out: Variant::KeepsSuffix }
     }
 }
 
 #[rustfmt::skip]
 pub static PARAMS: [Param; 18] = [
-    param!("mode", among [
-        "pair" "Primary and backups" "一主多备",
-        "chain" "Chain" "链式复制",
-    ], "pair", "Replication", "复制方式",
-        "Either one primary sends every write to all backups, or each server passes it on to the next.",
-        "由主节点把每次写入发给所有备份，或由每台服务器传给下一台。"),
-    param!("servers", 2..=5, 2, "Servers with the files", "保存文件的服务器数",
-        "The primary and its backups.",
-        "包括主节点和各个备份。"),
+    param!("mode",
+        among ["pair" => ("Primary and backups", "一主多备"), "chain" => ("Chain", "链式复制")],
+        default: "pair",
+        label: ("Replication", "复制方式"),
+        help: (
+            "Either one primary sends every write to all backups, or each server passes it on to the next.",
+            "由主节点把每次写入发给所有备份，或由每台服务器传给下一台。",
+        )),
+    param!("servers", 2..=5, default: 2,
+        label: ("Servers with the files", "保存文件的服务器数"),
+        help: ("The primary and its backups.", "包括主节点和各个备份。")),
     param!("variant", variants VARIANTS,
-        "Leaves out one rule, so that you can see what it is for.",
-        "去掉一条规则，看看它为何存在。"),
-    param!("wait", among [
-        "all" "For all backups (synchronous)" "等所有备份（同步）",
-        "at-most" "For some time at most (semi-synchronous)" "限时等待（半同步）",
-        "none" "For no backup (asynchronous)" "不等备份（异步）",
-    ], "all", "An answer waits", "答复之前",
-        "What the primary waits for before it answers a client.",
-        "主节点答复客户端之前要等什么。"),
-    param!("wait_max_ms", 50..=10_000 "ms", 500, "Longest wait for backups", "等待备份的上限",
-        "Only if the answer waits for some time at most.",
-        "仅在限时等待时起作用。"),
-    param!("ship_ms", 10..=5_000 "ms", 100, "Writes are sent every", "发送新写入的间隔",
-        "Only if the answer waits for no backup.",
-        "仅在不等备份时起作用。"),
-    param!("spares", 0..=2, 0, "Spare servers", "备用服务器数",
-        "They have no files yet, and join when a server is lost.",
-        "它们还没有文件，有服务器故障时才加入。"),
-    param!("clients", 1..=3, 2, "Clients", "客户端数",
-        "Each sends one request at a time.",
-        "每个客户端一次只发一个请求。"),
-    param!("ping_ms", 20..=1_000 "ms", 100, "A heartbeat every", "心跳间隔",
-        "With it, a server tells the view service that it is running.",
-        "服务器每隔这么久向视图服务发送心跳，表明自己在运行。"),
-    param!("dead_pings", 2..=20, 5, "Missing heartbeats until replaced", "缺几次心跳就替换",
-        "After so many intervals of silence, the view service counts a server as dead.",
-        "沉默了这么多个间隔之后，视图服务就认为服务器已经失效。"),
-    param!(latency 1..=1_000, 12),
-    param!("write_every_ms", 0..=60_000 "ms", 0, "Each client asks every", "客户端自动请求间隔",
-        "Zero: clients send requests only when you tell them to.",
-        "0 表示只在你要求时才发请求。"),
+        help: ("Leaves out one rule, so that you can see what it is for.", "去掉一条规则，看看它为何存在。")),
+    param!("wait",
+        among [
+            "all" => ("For all backups (synchronous)", "等所有备份（同步）"),
+            "at-most" => ("For some time at most (semi-synchronous)", "限时等待（半同步）"),
+            "none" => ("For no backup (asynchronous)", "不等备份（异步）"),
+        ],
+        default: "all",
+        label: ("An answer waits", "答复之前"),
+        help: ("What the primary waits for before it answers a client.", "主节点答复客户端之前要等什么。")),
+    param!("wait_max_ms", 50..=10_000 "ms", default: 500,
+        label: ("Longest wait for backups", "等待备份的上限"),
+        help: ("Only if the answer waits for some time at most.", "仅在限时等待时起作用。")),
+    param!("ship_ms", 10..=5_000 "ms", default: 100,
+        label: ("Writes are sent every", "发送新写入的间隔"),
+        help: ("Only if the answer waits for no backup.", "仅在不等备份时起作用。")),
+    param!("spares", 0..=2, default: 0,
+        label: ("Spare servers", "备用服务器数"),
+        help: ("They have no files yet, and join when a server is lost.", "它们还没有文件，有服务器故障时才加入。")),
+    param!("clients", 1..=3, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("Each sends one request at a time.", "每个客户端一次只发一个请求。")),
+    param!("ping_ms", 20..=1_000 "ms", default: 100,
+        label: ("A heartbeat every", "心跳间隔"),
+        help: (
+            "With it, a server tells the view service that it is running.",
+            "服务器每隔这么久向视图服务发送心跳，表明自己在运行。",
+        )),
+    param!("dead_pings", 2..=20, default: 5,
+        label: ("Missing heartbeats until replaced", "缺几次心跳就替换"),
+        help: (
+            "After so many intervals of silence, the view service counts a server as dead.",
+            "沉默了这么多个间隔之后，视图服务就认为服务器已经失效。",
+        )),
+    param!(latency 1..=1_000, default: 12),
+    param!("write_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Each client asks every", "客户端自动请求间隔"),
+        help: ("Zero: clients send requests only when you tell them to.", "0 表示只在你要求时才发请求。")),
     param!("rule", built of RULES),
-    param!("reads", among ["log" "Through the log" "经过日志", "lease" "Under a lease" "凭租约"], "log", "Reads", "读取方式",
-        "With a lease, the primary or the tail answers reads by itself.",
-        "持有租约时，主节点或链尾自己答复读请求。"),
-    param!("catch_up", among ["whole" "The whole log" "完整的日志", "suffix" "Only missing records" "仅缺少的记录"], "whole",
-        "A new view copies", "新视图开始时复制",
-        "A log that has diverged is always replaced.",
-        "已经分叉的日志总是整个替换。"),
-    param!("log_keeps", among [
-        "views" "Views" "视图",
-        "writes" "Views and writes" "视图和写入",
-        "restores" "Both, and restores servers" "两者，并用于恢复服务器",
-    ], "views",
-        "The view service keeps", "视图服务保存",
-        "It can keep the second copy of the log while only one server is left.",
-        "只剩一台服务器时，它可以保存日志的第二个副本。"),
-    param!("view_in", among ["disk" "On disk" "磁盘上", "memory" "In memory (unsafe)" "内存中（不安全）"], "disk",
-        "Servers keep the view", "服务器把视图保存在",
-        "A server that forgets the view cannot refuse an old primary.",
-        "忘记视图的服务器无法拒绝旧的主节点。"),
-    param!(edition "In edition 1, the view service recognises a new disk only while it is empty.",
-        "在第 1 版中，视图服务只在新磁盘还空着时才认得出它。"),
+    param!("reads",
+        among ["log" => ("Through the log", "经过日志"), "lease" => ("Under a lease", "凭租约")],
+        default: "log",
+        label: ("Reads", "读取方式"),
+        help: (
+            "With a lease, the primary or the tail answers reads by itself.",
+            "持有租约时，主节点或链尾自己答复读请求。",
+        )),
+    param!("catch_up",
+        among ["whole" => ("The whole log", "完整的日志"), "suffix" => ("Only missing records", "仅缺少的记录")],
+        default: "whole",
+        label: ("A new view copies", "新视图开始时复制"),
+        help: ("A log that has diverged is always replaced.", "已经分叉的日志总是整个替换。")),
+    param!("log_keeps",
+        among [
+            "views" => ("Views", "视图"),
+            "writes" => ("Views and writes", "视图和写入"),
+            "restores" => ("Both, and restores servers", "两者，并用于恢复服务器"),
+        ],
+        default: "views",
+        label: ("The view service keeps", "视图服务保存"),
+        help: (
+            "It can keep the second copy of the log while only one server is left.",
+            "只剩一台服务器时，它可以保存日志的第二个副本。",
+        )),
+    param!("view_in",
+        among ["disk" => ("On disk", "磁盘上"), "memory" => ("In memory (unsafe)", "内存中（不安全）")],
+        default: "disk",
+        label: ("Servers keep the view", "服务器把视图保存在"),
+        help: ("A server that forgets the view cannot refuse an old primary.", "忘记视图的服务器无法拒绝旧的主节点。")),
+    param!(edition,
+        help: (
+            "In edition 1, the view service recognises a new disk only while it is empty.",
+            "在第 1 版中，视图服务只在新磁盘还空着时才认得出它。",
+        )),
 ];
 
 impl Lesson for PrimaryBackupLesson {
@@ -146,7 +204,7 @@ impl Lesson for PrimaryBackupLesson {
         let mode = chosen.place("mode", &[Mode::Pair, Mode::Chain]);
         let members = chosen.count("servers");
         let waits = [Wait::All, Wait::AtMost(chosen.ms("wait_max_ms")), Wait::None];
-        let mut variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         if params.is_first_edition(&PARAMS) {
             variants = variants.and(Variant::NoDiskIdentity.into());
         }

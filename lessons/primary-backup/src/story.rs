@@ -9,13 +9,13 @@ use crate::protocol::{Book, Message, Mode, Note, Store, Wait};
 use engine::i18n::{Lang, Text};
 use engine::protocols::register::{Command, Key};
 use engine::protocols::served::Message as Sent;
-use engine::sim::{Input, NodeId, Record, World};
-use kit::register;
+use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
-use kit::{ask, crashed, is_down, named, no_or_yes, option_of, question, restarted};
+use kit::{NO, Question, register};
+use kit::{ask, crashed, is_down, named, no_or_yes, option_of, restarted};
 
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
@@ -124,81 +124,67 @@ fn middle_crashed(world: &World<Store>, records: &[Record<Store>]) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
-        question(
-            "when-answered",
-            backups_lack_it,
-            |_| {
+        Question::<Store>::new("when-answered")
+            .asked_when(backups_lack_it)
+            .options(|_| {
                 vec![
                     Text::new("when the first server has written it down", "第一台服务器写下之后"),
                     Text::new("when all servers have written it down", "所有服务器都写下之后"),
                 ]
-            },
-            answered_when,
-            5,
-            1,
-        ),
-        question(
-            "successor",
-            |world, records| first_crashed(world, records) && is_confirmed(world) && !may_lose(world),
-            |world| {
+            })
+            .answer(answered_when)
+            .within(Micros::from_s(5))
+            .otherwise(1),
+        Question::<Store>::new("successor")
+            .asked_when(|world, records| first_crashed(world, records) && is_confirmed(world) && !may_lose(world))
+            .options(|world| {
                 let nobody = Text::new("nobody within five seconds", "五秒内没有");
                 named::<This>(world, nobody, world.protocol().server.replica_ids())
-            },
-            successor,
-            5,
-            0,
-        ),
-        question(
-            "gap",
-            middle_crashed,
-            |_| {
+            })
+            .answer(successor)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Store>::new("gap")
+            .asked_when(middle_crashed)
+            .options(|_| {
                 vec![
                     Text::new("no, not until the server is back", "不能，要等它回来"),
                     Text::new("yes, after a moment", "能，过一会儿就恢复"),
                 ]
-            },
-            somebody_serves,
-            5,
-            0,
-        ),
-        question(
-            "returns-as",
-            |world, records| restarted(world, records) && serving(world).len() == 1,
-            |_| {
+            })
+            .answer(somebody_serves)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Store>::new("returns-as")
+            .asked_when(|world, records| restarted(world, records) && serving(world).len() == 1)
+            .options(|_| {
                 vec![
                     Text::new("the first place, as before", "像以前一样排在第一位"),
                     Text::new("a place behind the server that leads now", "排在现在领头的服务器之后"),
                 ]
-            },
-            returns_as,
-            5,
-            1,
-        ),
+            })
+            .answer(returns_as)
+            .within(Micros::from_s(5))
+            .otherwise(1),
         // A server that replies without waiting has already done so.
-        question(
-            "zombie-write",
-            |world, records| deposed_asked(world, records) && deposed_answers(world, records).is_none(),
-            no_or_yes,
-            deposed_answers,
-            3,
-            0,
-        ),
-        question(
-            "survives",
-            |world, records| first_crashed(world, records) && is_confirmed(world) && may_lose(world),
-            no_or_yes,
-            survives,
-            5,
-            0,
-        ),
-        question(
-            "stuck",
-            |world, records| first_crashed(world, records) && !is_confirmed(world),
-            no_or_yes,
-            somebody_serves,
-            5,
-            0,
-        ),
+        Question::<Store>::new("zombie-write")
+            .asked_when(|world, records| deposed_asked(world, records) && deposed_answers(world, records).is_none())
+            .options(no_or_yes)
+            .answer(deposed_answers)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<Store>::new("survives")
+            .asked_when(|world, records| first_crashed(world, records) && is_confirmed(world) && may_lose(world))
+            .options(no_or_yes)
+            .answer(survives)
+            .within(Micros::from_s(5))
+            .otherwise(NO),
+        Question::<Store>::new("stuck")
+            .asked_when(|world, records| first_crashed(world, records) && !is_confirmed(world))
+            .options(no_or_yes)
+            .answer(somebody_serves)
+            .within(Micros::from_s(5))
+            .otherwise(NO),
     ]
 }
 

@@ -13,35 +13,35 @@ use kit::{Memory, add_once, checklist, hears, is_down, is_well, mistake, restart
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Store>> {
     vec![
-        task!("failover", ["variant" = "none", "mode" = "pair", "servers" = 2], failover()),
-        task!("blocked", ["variant" = "none", "mode" = "pair", "servers" = 2], |world, _| {
+        task!("failover", settings: ["variant" = "none", "mode" = "pair", "servers" = 2], failover()),
+        task!("blocked", settings: ["variant" = "none", "mode" = "pair", "servers" = 2], |world, _| {
             world.ids().all(|id| is_well(world, id)) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
             asks_again(world) => ("a client has had to repeat its request, and still waits", "客户端已重发请求，仍在等待");
             lasts Micros::from_s(5);
         }),
-        task!("two-primaries", ["variant" = "none", "mode" = "pair", "servers" = 2], |world, _, it: Primaries| {
+        task!("two-primaries", settings: ["variant" = "none", "mode" = "pair", "servers" = 2], |world, _, it: Primaries| {
             milestone it.served.len() > 1 => ("a second server becomes primary", "第二台服务器成为主节点");
             serving(world).len() > 1
                 => ("both believe it at once (now: {})", "两台同时自认为是主节点（现在：{}）", listed(&serving(world), ", "));
         }),
-        task!("lose-one", ["variant" = "none", "mode" = "pair", "wait" = "none", "ship_ms" = 2_000], |world, _, it: Writes| {
+        task!("lose-one", settings: ["variant" = "none", "mode" = "pair", "wait" = "none", "ship_ms" = 2_000], |world, _, it: Writes| {
             milestone it.answered.is_missing_somewhere(world)
                 => ("a write is answered, and a server still lacks it", "一次写入已答复，而有服务器还没有它");
             it.is_one_lost => ("that server becomes primary", "这台服务器成为主节点");
         }),
-        task!("locate", ["variant" = "none"], |world, step| {
+        task!("locate", settings: ["variant" = "none"], |world, step| {
             milestone runs_unheard(world) => ("a server runs, but the view service does not hear it", "服务器在运行，视图服务却听不到它");
             is_wrongly_dead(world, step) => ("the view service counts it as dead", "视图服务认定它已失效");
         }),
-        task!("break-fencing", ["variant" = "no-fencing", "wait" = "all"], breaks "one-history"),
-        task!("break-alone", ["variant" = "alone", "wait" = "all"], breaks "one-history"),
-        task!("break-suffix", ["variant" = "keeps-suffix"], breaks "prefix"),
-        task!("break-memory", ["variant" = "forgets-and-leads", "wait" = "all"], breaks "nothing-lost"),
-        task!("break-disk", ["variant" = "no-disk-identity", "wait" = "all"], breaks "nothing-lost"),
-        task!("build-answer", ["rule" = "answer", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], |_, step| {
+        task!("break-fencing", settings: ["variant" = "no-fencing", "wait" = "all"], breaks "one-history"),
+        task!("break-alone", settings: ["variant" = "alone", "wait" = "all"], breaks "one-history"),
+        task!("break-suffix", settings: ["variant" = "keeps-suffix"], breaks "prefix"),
+        task!("break-memory", settings: ["variant" = "forgets-and-leads", "wait" = "all"], breaks "nothing-lost"),
+        task!("break-disk", settings: ["variant" = "no-disk-identity", "wait" = "all"], breaks "nothing-lost"),
+        task!("build-answer", settings: ["rule" = "answer", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], |_, step| {
             answering(step).next().is_some() => ("a server answers a client", "有服务器答复了客户端");
         }),
-        task!("build-takeover", ["rule" = "takeover", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], failover()),
+        task!("build-takeover", settings: ["rule" = "takeover", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], failover()),
     ]
 }
 
@@ -56,20 +56,20 @@ fn failover() -> impl Monitor<Store> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Store>> {
     vec![
-        mistake!("replicated", "lose-one", ["wait" = "none", "ship_ms" = 2_000], solves "lose-one"),
-        mistake!("has-a-backup", "empty-backup", [], when_lasting(Micros::from_s(5), nobody_takes_over)),
-        mistake!("fast-timeout", "break-alone", ["variant" = "alone", "dead_pings" = 2], breaks "one-history"),
-        mistake!("old-primary-notices", "long-deposed", [], when_lasting::<Store>(Micros::from_s(3), |world| serving(world).len() > 1)),
-        mistake!("two-copies", "blocked", [], solves "blocked"),
-        mistake!("single-point", "no-log-node", [], |world, step| {
+        mistake!("replicated", script: "lose-one", settings: ["wait" = "none", "ship_ms" = 2_000], solves "lose-one"),
+        mistake!("has-a-backup", script: "empty-backup", settings: [], when_lasting(Micros::from_s(5), nobody_takes_over)),
+        mistake!("fast-timeout", script: "break-alone", settings: ["variant" = "alone", "dead_pings" = 2], breaks "one-history"),
+        mistake!("old-primary-notices", script: "long-deposed", settings: [], when_lasting::<Store>(Micros::from_s(3), |world| serving(world).len() > 1)),
+        mistake!("two-copies", script: "blocked", settings: [], solves "blocked"),
+        mistake!("single-point", script: "no-log-node", settings: [], |world, step| {
             is_down(world, world.protocol().server.keeper()) && answering(step).next().is_some()
         }),
-        mistake!("restart", "restart", ["variant" = "forgets-and-leads"], breaks "nothing-lost"),
-        mistake!("success-first", "success-first", ["variant" = "ack-early"], breaks "nothing-lost"),
-        mistake!("same-server", "failover", [], solves "failover"),
-        mistake!("semi-synchronous", "degraded", ["wait" = "at-most"], solves "lose-one"),
-        mistake!("view-in-memory", "view-in-memory", ["servers" = 3, "view_in" = "memory"], breaks "nothing-lost"),
-        mistake!("list-as-log", "list-as-log", [], |world, step| restarted(world, step) && has_logged_silence(world)),
+        mistake!("restart", script: "restart", settings: ["variant" = "forgets-and-leads"], breaks "nothing-lost"),
+        mistake!("success-first", script: "success-first", settings: ["variant" = "ack-early"], breaks "nothing-lost"),
+        mistake!("same-server", script: "failover", settings: [], solves "failover"),
+        mistake!("semi-synchronous", script: "degraded", settings: ["wait" = "at-most"], solves "lose-one"),
+        mistake!("view-in-memory", script: "view-in-memory", settings: ["servers" = 3, "view_in" = "memory"], breaks "nothing-lost"),
+        mistake!("list-as-log", script: "list-as-log", settings: [], |world, step| restarted(world, step) && has_logged_silence(world)),
     ]
 }
 

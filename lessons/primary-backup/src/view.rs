@@ -15,7 +15,7 @@ use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::register::command;
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Tint, Zone, decimal};
 use kit::session::{Lesson, Logs, Params, Picture, ViewRow};
-use kit::{joined, row};
+use kit::{disk_row, joined, memory_row};
 
 /// How many records or events the State tab shows: the last.
 const ROWS_MAX: usize = 8;
@@ -132,23 +132,21 @@ fn keeper_rows(world: &World<Store>, slot: &Slot<Store>, lang: Lang) -> Vec<View
         format!("{at_s} s {what}")
     };
     let mut rows = vec![
-        row("view", book.view.number.to_string(), true),
-        row(lang.pick("members", "成员"), listed(&book.view.members, " "), true),
-        row(
+        disk_row("view", book.view.number.to_string()),
+        disk_row(lang.pick("members", "成员"), listed(&book.view.members, " ")),
+        disk_row(
             lang.pick("confirmed", "已确认"),
             if book.confirmed { lang.pick("yes", "是") } else { lang.pick("no", "否") },
-            true,
         ),
     ];
-    rows.extend(keeper.map(|keeper| row(lang.pick("heard lately", "近来有心跳"), listed(&keeper.heard, " "), false)));
+    rows.extend(keeper.map(|keeper| memory_row(lang.pick("heard lately", "近来有心跳"), listed(&keeper.heard, " "))));
     rows.extend(
-        world.protocol().server.witness.then(|| row(lang.pick("records", "记录数"), disk.last().to_string(), true)),
+        world.protocol().server.witness.then(|| disk_row(lang.pick("records", "记录数"), disk.last().to_string())),
     );
     // The newest first: a cell shows only how its text begins.
-    rows.push(row(
+    rows.push(disk_row(
         lang.pick("decisions", "决定"),
         joined(book.events.iter().rev().take(ROWS_MAX).map(line), "; "),
-        true,
     ));
     rows
 }
@@ -157,18 +155,18 @@ fn replica_rows(disk: &Disk, node: Option<&Replica>, lang: Lang) -> Vec<ViewRow>
     let hidden = disk.log.len().saturating_sub(ROWS_MAX);
     let words = |(index, record): (u64, &Record)| format!("{index} {}", command(record.asked.command));
     let mut rows = vec![
-        row("seen", disk.seen.number.to_string(), true),
-        row(lang.pick("members", "成员"), listed(&disk.seen.members, " "), true),
-        row("sync", disk.sync.to_string(), true),
-        row("log[]", joined((1..).zip(&disk.log).skip(hidden).map(words), ", "), true),
+        disk_row("seen", disk.seen.number.to_string()),
+        disk_row(lang.pick("members", "成员"), listed(&disk.seen.members, " ")),
+        disk_row("sync", disk.sync.to_string()),
+        disk_row("log[]", joined((1..).zip(&disk.log).skip(hidden).map(words), ", ")),
     ];
     if let Some(node) = node {
         let values = node.register.values.iter().map(|(key, value)| format!("{key}={value}"));
         rows.extend([
-            row("serves", joined(node.serves.map(|view| view.to_string()), ""), false),
-            row("held", joined(node.held.iter().map(|(id, upto)| format!("S{id}:{upto}")), " "), false),
-            row("committed", node.committed.to_string(), false),
-            row(lang.pick("files", "文件"), joined(values, " "), false),
+            memory_row("serves", joined(node.serves.map(|view| view.to_string()), "")),
+            memory_row("held", joined(node.held.iter().map(|(id, upto)| format!("S{id}:{upto}")), " ")),
+            memory_row("committed", node.committed.to_string()),
+            memory_row(lang.pick("files", "文件"), joined(values, " ")),
         ]);
     }
     rows

@@ -77,47 +77,125 @@ pub fn message(message: &Sent<Message>, wanted: Wanted) -> MessageRow {
         _ => Capsule::new(lang.pick("write", "写入")).with_chip(value(command)),
     };
     kit::messages! { wanted, match message {
-        Ask { sequence, command } => Client Asks "C" "writes::on_ask" {asked(*command)}, {register::asked(*sequence, *command, lang)};
-        Answer { sequence, reply: reply @ Reply::Value(Some(value)) } => Client Answers "R" "on_reply"
-            ("found", "读到") + {(value.to_string(), WRITE)}, {register::answered(*sequence, *reply, lang)};
-        Answer { sequence, reply } => Client Answers "R" "on_reply"
-            {register::reply(*reply, lang)}, {register::answered(*sequence, *reply, lang)};
-        Redirect { to: Some(to), .. } => Client Answers "→" "on_redirect" ("ask S{to}", "请找 S{to}");
-        Redirect { .. } => Client Answers "→" "on_redirect" ("ask another", "请找别人"), ("no primary known", "不知道谁是主节点");
-        Server(Relay(read)) => Client Asks "C" "writes::on_ask" {asked(read.command)}, {register::asked(read.sequence, read.command, lang)};
-        Server(Ping { seen: 0, sync: 0 }) => Periodic Asks "P" "on_ping" ("heartbeat", "心跳"),
-            ("heartbeat, with an empty disk", "心跳：磁盘是空的");
-        Server(Ping { sync, .. }) => Periodic Asks "P" "on_ping" ("heartbeat", "心跳"),
-            ("heartbeat, with the log of view {sync}", "心跳：持有视图 {sync} 的日志");
-        Server(Renew(_, sync, _)) => Periodic Asks "P" "on_keeper_message" ("heartbeat", "心跳"),
-            ("heartbeat, with the log of view {sync}; asks for a lease", "心跳：持有视图 {sync} 的日志；申请租约");
-        Server(Lease(view, _)) => Vote Acks "P" "on_lease" ("lease", "租约"), ("lease for reads in view {view}", "视图 {view} 的读租约");
-        Server(Beat(view)) => Periodic Asks "H" "listen" ("heartbeat", "心跳"),
-            ("the primary of view {view} is running", "视图 {view} 的主节点在运行");
-        Server(NewDisk(_)) => Control Asks "P" "on_new_disk" ("new disk", "新磁盘"), ("heartbeat, with a new disk", "心跳：换了新磁盘");
-        Server(Admit(_, new)) => Control Asks "V" "on_admit" ("begin", "开始") + {of(new.number)},
-            ("the new disk is admitted; it is now view {}", "新磁盘已获接纳；现在是视图 {}", new.number);
-        Server(View(new)) => Control Asks "V" "on_view" ("begin", "开始") + {of(new.number)}, {described(new, lang)};
-        Server(Refuse(new)) => Control Answers "no" "on_refuse" ("refused:", "拒绝：") + {of(new.number)},
-            ("refused: it is now view {}", "拒绝：现在是视图 {}", new.number);
-        Server(Link(new)) => Control Asks "N?" "on_link" ("what do you lack?", "你缺什么？"),
-            ("view {} begins: where does your log end?", "视图 {} 开始：你的日志到哪里为止？", new.number);
-        Server(Have(_, last, _)) => Control Answers "N" "on_have" ("log ends at {last}", "日志到第 {last} 条"),
-            ("the log ends at record {last}", "日志到第 {last} 条为止");
-        Server(Fix(_, after, records)) => Data Asks "M" "on_fix" ("catch up", "补齐日志"),
-            ("missing records after {after}: {}", "第 {after} 条之后缺少的记录：{} 条", records.len());
-        Server(Install { view, log }) => Data Asks "A" "on_install" ("whole log", "完整的日志"),
-            ("whole log for view {}: {} records", "视图 {} 的完整日志：{} 条记录", view.number, log.len());
-        Server(Installed { view, .. }) => Data Answers "A+" "on_installed" ("copied", "已复制"),
-            ("has the log of view {view}", "已有视图 {view} 的日志");
-        Server(Forward { view, after, records, .. }) => Data Asks "F" "on_forward"
-            {match records.last() {
+        Ask { sequence, command } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "writes::on_ask",
+            label: {asked(*command)},
+            description: {register::asked(*sequence, *command, lang)},
+        }
+        Answer { sequence, reply: reply @ Reply::Value(Some(value)) } => {
+            kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
+            label: ("found", "读到"), badge: (value.to_string(), WRITE),
+            description: {register::answered(*sequence, *reply, lang)},
+        }
+        Answer { sequence, reply } => {
+            kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
+            label: {register::reply(*reply, lang)},
+            description: {register::answered(*sequence, *reply, lang)},
+        }
+        Redirect { to: Some(to), .. } => {
+            kind: Client, exchange: Answers, letters: "→", handler: "on_redirect",
+            label: ("ask S{to}", "请找 S{to}"),
+        }
+        Redirect { .. } => {
+            kind: Client, exchange: Answers, letters: "→", handler: "on_redirect",
+            label: ("ask another", "请找别人"),
+            description: ("no primary known", "不知道谁是主节点"),
+        }
+        Server(Relay(read)) => {
+            kind: Client, exchange: Asks, letters: "C", handler: "writes::on_ask",
+            label: {asked(read.command)},
+            description: {register::asked(read.sequence, read.command, lang)},
+        }
+        Server(Ping { seen: 0, sync: 0 }) => {
+            kind: Periodic, exchange: Asks, letters: "P", handler: "on_ping",
+            label: ("heartbeat", "心跳"),
+            description: ("heartbeat, with an empty disk", "心跳：磁盘是空的"),
+        }
+        Server(Ping { sync, .. }) => {
+            kind: Periodic, exchange: Asks, letters: "P", handler: "on_ping",
+            label: ("heartbeat", "心跳"),
+            description: ("heartbeat, with the log of view {sync}", "心跳：持有视图 {sync} 的日志"),
+        }
+        Server(Renew(_, sync, _)) => {
+            kind: Periodic, exchange: Asks, letters: "P", handler: "on_keeper_message",
+            label: ("heartbeat", "心跳"),
+            description: (
+                "heartbeat, with the log of view {sync}; asks for a lease",
+                "心跳：持有视图 {sync} 的日志；申请租约",
+            ),
+        }
+        Server(Lease(view, _)) => {
+            kind: Vote, exchange: Acks, letters: "P", handler: "on_lease",
+            label: ("lease", "租约"),
+            description: ("lease for reads in view {view}", "视图 {view} 的读租约"),
+        }
+        Server(Beat(view)) => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "listen",
+            label: ("heartbeat", "心跳"),
+            description: ("the primary of view {view} is running", "视图 {view} 的主节点在运行"),
+        }
+        Server(NewDisk(_)) => {
+            kind: Control, exchange: Asks, letters: "P", handler: "on_new_disk",
+            label: ("new disk", "新磁盘"),
+            description: ("heartbeat, with a new disk", "心跳：换了新磁盘"),
+        }
+        Server(Admit(_, new)) => {
+            kind: Control, exchange: Asks, letters: "V", handler: "on_admit",
+            label: ("begin", "开始"), badge: of(new.number),
+            description: ("the new disk is admitted; it is now view {}", "新磁盘已获接纳；现在是视图 {}", new.number),
+        }
+        Server(View(new)) => {
+            kind: Control, exchange: Asks, letters: "V", handler: "on_view",
+            label: ("begin", "开始"), badge: of(new.number),
+            description: {described(new, lang)},
+        }
+        Server(Refuse(new)) => {
+            kind: Control, exchange: Answers, letters: "no", handler: "on_refuse",
+            label: ("refused:", "拒绝："), badge: of(new.number),
+            description: ("refused: it is now view {}", "拒绝：现在是视图 {}", new.number),
+        }
+        Server(Link(new)) => {
+            kind: Control, exchange: Asks, letters: "N?", handler: "on_link",
+            label: ("what do you lack?", "你缺什么？"),
+            description: ("view {} begins: where does your log end?", "视图 {} 开始：你的日志到哪里为止？", new.number),
+        }
+        Server(Have(_, last, _)) => {
+            kind: Control, exchange: Answers, letters: "N", handler: "on_have",
+            label: ("log ends at {last}", "日志到第 {last} 条"),
+            description: ("the log ends at record {last}", "日志到第 {last} 条为止"),
+        }
+        Server(Fix(_, after, records)) => {
+            kind: Data, exchange: Asks, letters: "M", handler: "on_fix",
+            label: ("catch up", "补齐日志"),
+            description: ("missing records after {after}: {}", "第 {after} 条之后缺少的记录：{} 条", records.len()),
+        }
+        Server(Install { view, log }) => {
+            kind: Data, exchange: Asks, letters: "A", handler: "on_install",
+            label: ("whole log", "完整的日志"),
+            description: ("whole log for view {}: {} records", "视图 {} 的完整日志：{} 条记录", view.number, log.len()),
+        }
+        Server(Installed { view, .. }) => {
+            kind: Data, exchange: Answers, letters: "A+", handler: "on_installed",
+            label: ("copied", "已复制"),
+            description: ("has the log of view {view}", "已有视图 {view} 的日志"),
+        }
+        Server(Forward { view, after, records, .. }) => {
+            kind: Data, exchange: Asks, letters: "F", handler: "on_forward",
+            label: {match records.last() {
                 Some(record) => Capsule::new(lang.pick("store", "保存")).with_chip(value(record.asked.command)),
                 None => Capsule::new(lang.pick("nothing new", "没有新记录")),
             }},
-            ("{} new records after {after}, view {view}", "第 {after} 条之后的 {} 条新记录，视图 {view}", records.len());
-        Server(Ack { view, upto }) => Data Answers "ok" "on_ack" ("stored", "已保存"),
-            ("has all records up to {upto}, view {view}", "已写下直到第 {upto} 条的记录，视图 {view}");
+            description: (
+                "{} new records after {after}, view {view}",
+                "第 {after} 条之后的 {} 条新记录，视图 {view}",
+                records.len(),
+            ),
+        }
+        Server(Ack { view, upto }) => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "on_ack",
+            label: ("stored", "已保存"),
+            description: ("has all records up to {upto}, view {view}", "已写下直到第 {upto} 条的记录，视图 {view}"),
+        }
     }}
 }
 
@@ -136,31 +214,109 @@ pub fn note(note: &Said<Note>, world: Option<&World<Store>>, lang: Lang) -> Note
     use {Note::*, Said::*};
     let name = |world, id: &NodeId| PrimaryBackupLesson::name(world, *id);
     kit::notes! { world, lang, match note {
-        Server(Decided(new)) => Major {announced(world, new, lang)}, mark Role, moment "new view" "新视图";
-        Server(Confirmed(view)) => Detail ("learns that view {view} has begun to serve", "得知视图 {view} 已开始服务");
-        Server(Silent(id)) => Major ("stops waiting for a heartbeat from S{id}, and counts it as dead", "不再等待 S{id} 的心跳，认定它已失效");
-        Server(Emptied(id)) => Major ("hears that S{id} has an empty disk, and counts it as dead", "得知 S{id} 的磁盘是空的，认定它已失效");
-        Server(Copied(view)) => Minor ("receives a copy of the log for view {view}", "收到视图 {view} 的日志副本"), moment "copied" "已复制", ends state;
-        Server(Serves(view)) => Major ("begins to serve as the {} of view {view}", "开始担任视图 {view} 的{}", first_role(world, lang)),
-            mark Role, moment "in charge" "开始服务", begins ("acts as {}", "担任{}", first_role(world, lang)) {colour(*view)};
-        Server(SteppedDown(view)) => Major ("learns of view {view}, and steps down as {}", "得知视图 {view}，不再担任{}", first_role(world, lang)),
-            mark Role, ends state;
-        Server(Fenced(view)) => Major ("is refused by a server that already knows view {view}", "被一台已知道视图 {view} 的服务器拒绝"),
-            mark Role, moment "refused" "被拒绝";
-        Server(TookOver(view)) => Major ("starts its own view {view} without asking the view service", "不经视图服务，自行开始视图 {view}"),
-            moment "in charge" "开始服务";
-        Server(Appended(index)) => Minor ("stores requests in its log, up to record {index}", "把请求存入日志，直到第 {index} 条记录"), moment "stored" "已保存";
-        Server(Committed(index)) => Detail ("carries out its log up to record {index}", "执行日志至第 {index} 条记录");
-        Server(Answered { client, index, .. }) => Detail
-            ("answers {} from its log up to record {index}", "根据截至第 {index} 条记录的日志答复 {}", name(world, client)), mark Commit;
-        Server(Degraded(index)) => Major ("stops waiting for a backup to confirm record {index}", "不再等待备份确认第 {index} 条记录");
-        Server(Duplicate { client, sequence }) => Minor
-            ("does not store {}'s repeated or outdated request {sequence}", "不再保存 {} 重复或过时的请求 {sequence}", name(world, client));
-        Server(ReadLocally(_)) => Minor ("answers a read by itself, under its lease", "凭租约独自答复读请求");
-        Retried(sequence, to) => Minor ("still waits, and tries request {sequence} at {}", "仍在等待，改向 {} 重试请求 {sequence}", name(world, to));
-        Redirected(sequence, to) => Detail ("sends request {sequence} to {} instead", "把请求 {sequence} 改发给 {}", name(world, to));
-        GaveUp(sequence) => Detail ("gives up on request {sequence}, which may have taken effect", "放弃可能已经生效的请求 {sequence}");
-        QueueFull => Minor ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求");
-        NotAClient => Detail ("is no client, and ignores the request", "不是客户端，不受理这个请求");
+        Server(Decided(new)) => {
+            rank: Major, text: {announced(world, new, lang)},
+            timeline_mark: Role, history_label: ("new view", "新视图"),
+        }
+        Server(Confirmed(view)) => {
+            rank: Detail, text: ("learns that view {view} has begun to serve", "得知视图 {view} 已开始服务"),
+        }
+        Server(Silent(id)) => {
+            rank: Major,
+            text: (
+                "stops waiting for a heartbeat from S{id}, and counts it as dead",
+                "不再等待 S{id} 的心跳，认定它已失效",
+            ),
+        }
+        Server(Emptied(id)) => {
+            rank: Major,
+            text: (
+                "hears that S{id} has an empty disk, and counts it as dead",
+                "得知 S{id} 的磁盘是空的，认定它已失效",
+            ),
+        }
+        Server(Copied(view)) => {
+            rank: Minor, text: ("receives a copy of the log for view {view}", "收到视图 {view} 的日志副本"),
+            history_label: ("copied", "已复制"), ends_state: true,
+        }
+        Server(Serves(view)) => {
+            rank: Major,
+            text: ("begins to serve as the {} of view {view}", "开始担任视图 {view} 的{}", first_role(world, lang)),
+            timeline_mark: Role,
+            history_label: ("in charge", "开始服务"),
+            begins_state: ("acts as {}", "担任{}", first_role(world, lang)),
+            tint: colour(*view),
+        }
+        Server(SteppedDown(view)) => {
+            rank: Major,
+            text: (
+                "learns of view {view}, and steps down as {}",
+                "得知视图 {view}，不再担任{}",
+                first_role(world, lang),
+            ),
+            timeline_mark: Role, ends_state: true,
+        }
+        Server(Fenced(view)) => {
+            rank: Major,
+            text: ("is refused by a server that already knows view {view}", "被一台已知道视图 {view} 的服务器拒绝"),
+            timeline_mark: Role, history_label: ("refused", "被拒绝"),
+        }
+        Server(TookOver(view)) => {
+            rank: Major,
+            text: ("starts its own view {view} without asking the view service", "不经视图服务，自行开始视图 {view}"),
+            history_label: ("in charge", "开始服务"),
+        }
+        Server(Appended(index)) => {
+            rank: Minor,
+            text: ("stores requests in its log, up to record {index}", "把请求存入日志，直到第 {index} 条记录"),
+            history_label: ("stored", "已保存"),
+        }
+        Server(Committed(index)) => {
+            rank: Detail, text: ("carries out its log up to record {index}", "执行日志至第 {index} 条记录"),
+        }
+        Server(Answered { client, index, .. }) => {
+            rank: Detail,
+            text: (
+                "answers {} from its log up to record {index}",
+                "根据截至第 {index} 条记录的日志答复 {}",
+                name(world, client),
+            ),
+            timeline_mark: Commit,
+        }
+        Server(Degraded(index)) => {
+            rank: Major,
+            text: ("stops waiting for a backup to confirm record {index}", "不再等待备份确认第 {index} 条记录"),
+        }
+        Server(Duplicate { client, sequence }) => {
+            rank: Minor,
+            text: (
+                "does not store {}'s repeated or outdated request {sequence}",
+                "不再保存 {} 重复或过时的请求 {sequence}",
+                name(world, client),
+            ),
+        }
+        Server(ReadLocally(_)) => {
+            rank: Minor, text: ("answers a read by itself, under its lease", "凭租约独自答复读请求"),
+        }
+        Retried(sequence, to) => {
+            rank: Minor,
+            text: (
+                "still waits, and tries request {sequence} at {}",
+                "仍在等待，改向 {} 重试请求 {sequence}",
+                name(world, to),
+            ),
+        }
+        Redirected(sequence, to) => {
+            rank: Detail,
+            text: ("sends request {sequence} to {} instead", "把请求 {sequence} 改发给 {}", name(world, to)),
+        }
+        GaveUp(sequence) => {
+            rank: Detail,
+            text: ("gives up on request {sequence}, which may have taken effect", "放弃可能已经生效的请求 {sequence}"),
+        }
+        QueueFull => {
+            rank: Minor, text: ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求"),
+        }
+        NotAClient => { rank: Detail, text: ("is no client, and ignores the request", "不是客户端，不受理这个请求") }
     }}
 }

@@ -8,27 +8,33 @@ use kit::param;
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, line, lines};
+use kit::sweep::{axis, lines};
 
 #[rustfmt::skip]
-const NODES: Param = param!("nodes", 3..=7, 3, "Replicas (N)", "副本数（N）", "The number of copies.", "副本的数量。");
+const NODES: Param = param!("nodes", 3..=7, default: 3,
+    label: ("Replicas (N)", "副本数（N）"),
+    help: ("The number of copies.", "副本的数量。"));
 #[rustfmt::skip]
-const W: Param = param!("w", 1..=3, 1, "Copies for a write (W)", "写入所需的副本数（W）",
-    "A write waits for this many copies.", "写入要等这么多个副本。");
+const W: Param = param!("w", 1..=3, default: 1,
+    label: ("Copies for a write (W)", "写入所需的副本数（W）"),
+    help: ("A write waits for this many copies.", "写入要等这么多个副本。"));
 #[rustfmt::skip]
-static STALE: [Param; 3] = [NODES, W, param!("mean_ms", 1..=30 "ms", 10, "Mean delay of the write (μ)", "写入的平均延迟（μ）",
-    "The delays are exponential.", "延迟服从指数分布。")];
+static STALE: [Param; 3] = [NODES, W, param!("mean_ms", 1..=30 "ms", default: 10,
+    label: ("Mean delay of the write (μ)", "写入的平均延迟（μ）"),
+    help: ("The delays are exponential.", "延迟服从指数分布。"))];
 #[rustfmt::skip]
-static VERSIONS: [Param; 3] = [NODES, W, param!("r", 1..=3, 1, "Copies for a read (R)", "读取所需的副本数（R）",
-    "A read asks this many random copies.", "读取随机询问这么多个副本。")];
+static VERSIONS: [Param; 3] = [NODES, W, param!("r", 1..=3, default: 1,
+    label: ("Copies for a read (R)", "读取所需的副本数（R）"),
+    help: ("A read asks this many random copies.", "读取随机询问这么多个副本。"))];
 #[rustfmt::skip]
-static SKEW: [Param; 1] = [param!("writes_per_s", 1..=10, 2, "Writes per second (λ)", "每秒写入次数（λ）",
-    "The rate at the server whose clock is ahead.", "时钟超前的服务器上的写入速率。")];
+static SKEW: [Param; 1] = [param!("writes_per_s", 1..=10, default: 2,
+    label: ("Writes per second (λ)", "每秒写入次数（λ）"),
+    help: ("The rate at the server whose clock is ahead.", "时钟超前的服务器上的写入速率。"))];
 
 const AFTER: Axis = axis(Text::new("Read begins after the write by", "读取比写入晚"), "ms");
 
 fn measured(_: &Params) -> Vec<Series> {
-    vec![line(Text::new("measured", "实测"), 5)]
+    vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
 /// The colours of the series, in order.

@@ -19,107 +19,172 @@ pub static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "latest-wins" "The latest write wins" "最后写入者胜"
-        [] breaks "no-lost-write" in 100, shown [] by 0;
-    "hints-count" "Stand-ins count for writes only" "替补只算作写入的副本"
-        [] breaks "fresh-read" in 1_000, shown [] by 0;
-    "no-dots" "One vector for all values" "所有值共用一个向量"
-        [] breaks "true-siblings" in 100, shown [] by 0;
-    "tombstone-dropped" "Forgets deletions after two seconds" "两秒后忘记删除"
-        [] breaks "fresh-read" in 1_000, shown [] by 0;
-    "count-forgotten" "Numbers writes from memory" "凭内存给写入编号"
-        [] breaks "no-lost-write" in 100, shown ["write_every_ms" = 200] by 6;
-    "joins-empty" "An empty disk answers reads" "空磁盘也应答读取"
-        [] breaks "fresh-read" in 1_000, shown [] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::LatestWins => {
+        id: "latest-wins",
+        label: ("The latest write wins", "最后写入者胜"),
+        breaks: "no-lost-write",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::HintsCount => {
+        id: "hints-count",
+        label: ("Stand-ins count for writes only", "替补只算作写入的副本"),
+        breaks: "fresh-read",
+        found_within_runs: 1_000,
+        example_seed: 0,
+    }
+    Variant::NoDots => {
+        id: "no-dots",
+        label: ("One vector for all values", "所有值共用一个向量"),
+        breaks: "true-siblings",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::TombstoneDropped => {
+        id: "tombstone-dropped",
+        label: ("Forgets deletions after two seconds", "两秒后忘记删除"),
+        breaks: "fresh-read",
+        found_within_runs: 1_000,
+        example_seed: 0,
+    }
+    Variant::CountForgotten => {
+        id: "count-forgotten",
+        label: ("Numbers writes from memory", "凭内存给写入编号"),
+        breaks: "no-lost-write",
+        found_within_runs: 100,
+        example_settings: ["write_every_ms" = 200],
+        example_seed: 6,
+    }
+    Variant::JoinsEmpty => {
+        id: "joins-empty",
+        label: ("An empty disk answers reads", "空磁盘也应答读取"),
+        breaks: "fresh-read",
+        found_within_runs: 1_000,
+        example_seed: 0,
+    }
 }
 
 built! {
-    "merge" {
-        Needed "replaced" Variant::ReplacedKept;
-        Wrong "latest" Variant::LatestWins;
-        Needed "new" Variant::NewIgnored;
-        Idle "equal" Variant::EqualSkipped;
-        Needed "vector" Variant::VectorKept;
-        Wrong "together" Variant::NoDots;
+    rule "merge" {
+        line "replaced" => { role: Needed, if_left_out: Variant::ReplacedKept }
+        line "latest" => { role: Wrong, if_included: Variant::LatestWins }
+        line "new" => { role: Needed, if_left_out: Variant::NewIgnored }
+        line "equal" => { role: Idle, if_included: Variant::EqualSkipped }
+        line "vector" => { role: Needed, if_left_out: Variant::VectorKept }
+        line "together" => { role: Wrong, if_included: Variant::NoDots }
     }
-    "put" {
-        Needed "number" Variant::CountForgotten;
-        Idle "context" Variant::ContextChecked;
-        Wrong "all" Variant::ReplacesAll;
-        Needed "store" Variant::OwnCopySkipped;
-        Needed "wait" Variant::AnswersAtOnce;
+    rule "put" {
+        line "number" => { role: Needed, if_left_out: Variant::CountForgotten }
+        line "context" => { role: Idle, if_included: Variant::ContextChecked }
+        line "all" => { role: Wrong, if_included: Variant::ReplacesAll }
+        line "store" => { role: Needed, if_left_out: Variant::OwnCopySkipped }
+        line "wait" => { role: Needed, if_left_out: Variant::AnswersAtOnce }
     }
 }
 
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 20] = [
-    param!("mode", among [
-        "quorum" "Quorums" "法定人数",
-        "sloppy" "Sloppy quorums" "宽松的法定人数",
-        "disk" "An empty disk" "空磁盘",
-    ], "quorum", "About", "内容",
-        "Quorums and versions; servers that stand in for others; or a server whose disk is replaced.",
-        "法定人数与版本；替别的服务器保管数据的服务器；或者换了磁盘的服务器。"),
-    param!("nodes", 1..=5, 3, "Replicas (N)", "副本数（N）",
-        "So many servers keep a copy.",
-        "保存副本的服务器数量。"),
-    param!("r", 1..=5, 2, "Copies for a read (R)", "读取所需的副本数（R）",
-        "A read is answered once so many copies are there. More than N means N.",
-        "读到这么多个副本后才答复。大于 N 时按 N 计算。"),
-    param!("w", 1..=5, 2, "Copies for a write (W)", "写入所需的副本数（W）",
-        "A write is answered once so many servers have it. More than N means N.",
-        "这么多台服务器写入后才答复。大于 N 时按 N 计算。"),
+    param!("mode",
+        among [
+            "quorum" => ("Quorums", "法定人数"),
+            "sloppy" => ("Sloppy quorums", "宽松的法定人数"),
+            "disk" => ("An empty disk", "空磁盘"),
+        ],
+        default: "quorum",
+        label: ("About", "内容"),
+        help: (
+            "Quorums and versions; servers that stand in for others; or a server whose disk is replaced.",
+            "法定人数与版本；替别的服务器保管数据的服务器；或者换了磁盘的服务器。",
+        )),
+    param!("nodes", 1..=5, default: 3,
+        label: ("Replicas (N)", "副本数（N）"),
+        help: ("So many servers keep a copy.", "保存副本的服务器数量。")),
+    param!("r", 1..=5, default: 2,
+        label: ("Copies for a read (R)", "读取所需的副本数（R）"),
+        help: (
+            "A read is answered once so many copies are there. More than N means N.",
+            "读到这么多个副本后才答复。大于 N 时按 N 计算。",
+        )),
+    param!("w", 1..=5, default: 2,
+        label: ("Copies for a write (W)", "写入所需的副本数（W）"),
+        help: (
+            "A write is answered once so many servers have it. More than N means N.",
+            "这么多台服务器写入后才答复。大于 N 时按 N 计算。",
+        )),
     param!("variant", variants VARIANTS,
-        "Leaves out one rule, so that you can see what it is for.",
-        "去掉一条规则，看看它为何存在。"),
-    param!("repair", among [
-        "off" "No" "不修复",
-        "after" "After the answer" "答复之后",
-        "before" "Before the answer" "答复之前",
-    ], "after", "Read repair", "读修复",
-        "What a read does about copies that are behind.",
-        "读取时发现落后的副本，应当怎么办。"),
-    param!("compare_ms", 0..=10_000 "ms", 1_000, "Compare copies every", "副本比对间隔",
-        "How often servers compare their copies (anti-entropy). Zero means never.",
-        "服务器之间多久比对一次副本（反熵）。0 表示从不。"),
-    param!("clients", 1..=3, 2, "Clients", "客户端数",
-        "Each has a server that it asks first.",
-        "每个客户端先询问自己的那台服务器。"),
-    param!(latency 1..=200, 12),
+        help: ("Leaves out one rule, so that you can see what it is for.", "去掉一条规则，看看它为何存在。")),
+    param!("repair",
+        among [
+            "off" => ("No", "不修复"),
+            "after" => ("After the answer", "答复之后"),
+            "before" => ("Before the answer", "答复之前"),
+        ],
+        default: "after",
+        label: ("Read repair", "读修复"),
+        help: ("What a read does about copies that are behind.", "读取时发现落后的副本，应当怎么办。")),
+    param!("compare_ms", 0..=10_000 "ms", default: 1_000,
+        label: ("Compare copies every", "副本比对间隔"),
+        help: (
+            "How often servers compare their copies (anti-entropy). Zero means never.",
+            "服务器之间多久比对一次副本（反熵）。0 表示从不。",
+        )),
+    param!("clients", 1..=3, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("Each has a server that it asks first.", "每个客户端先询问自己的那台服务器。")),
+    param!(latency 1..=200, default: 12),
     param!("rule", built of RULES),
-    param!("read_fan", among ["all" "All replicas" "所有副本", "r" "Only R replicas" "仅 R 个副本"], "all", "A read asks", "读取发给",
-        "If only R are asked, one silent server makes the read fail.",
-        "若只询问 R 个副本，有一台不应答，读取就会失败。"),
-    param!("write_fan", among ["all" "All replicas" "所有副本", "w" "Only W replicas" "仅 W 个副本"], "all", "A write goes to", "写入发给",
-        "If only W get the write, the others depend on repairs.",
-        "若只发给 W 个副本，其余副本只能靠修复补齐。"),
-    param!("op_timeout_ms", 500..=5_000 "ms", 500, "Timeout of a request", "请求的期限",
-        "After this time, the outcome is reported as unknown.",
-        "超过这段时间，就报告结果未知。"),
-    param!("spares", 1..=2, 2, "Stand-ins", "替补数",
-        "Only if stand-ins count towards a quorum.",
-        "仅在替补计入法定人数时起作用。"),
-    param!("fallback_ms", 10..=400 "ms", 80, "Ask stand-ins after", "多久之后找替补",
-        "A coordinator waits this long for the usual servers.",
-        "协调者先等原有的服务器这么久。"),
-    param!("grace_ms", 100..=60_000 "ms", 2_000, "Deletions are forgotten after", "多久之后忘记删除",
-        "Only in the variant that forgets deletions.",
-        "仅在会忘记删除的变体中起作用。"),
-    param!("write_every_ms", 0..=60_000 "ms", 0, "Each client asks every", "客户端自动请求间隔",
-        "Half of these requests are writes. Zero turns them off.",
-        "其中一半是写入。0 表示不自动请求。"),
-    param!("join", among ["all" "All other replicas" "其他所有副本", "epochs" "N − W + 1, with epochs" "N − W + 1 个，使用纪元"], "all",
-        "An empty disk waits for", "空磁盘要等待",
-        "Epochs apply only if there are no stand-ins.",
-        "纪元仅在没有替补时起作用。"),
-    param!("keys", 1..=3, 1, "Keys", "键的数量",
-        "They are called x, y and z. A request that names no key uses x.",
-        "依次名为 x、y、z。未指明键的请求使用 x。"),
-    param!("story", among ["conflicts" "Conflicts" "冲突", "overlap" "R + W > N" "R + W > N"], "conflicts", "Story", "故事",
-        "Which of the two stories on quorums is told. The servers behave the same.",
-        "讲述法定人数的两个故事中的哪一个。服务器的行为不变。"),
+    param!("read_fan",
+        among ["all" => ("All replicas", "所有副本"), "r" => ("Only R replicas", "仅 R 个副本")],
+        default: "all",
+        label: ("A read asks", "读取发给"),
+        help: (
+            "If only R are asked, one silent server makes the read fail.",
+            "若只询问 R 个副本，有一台不应答，读取就会失败。",
+        )),
+    param!("write_fan",
+        among ["all" => ("All replicas", "所有副本"), "w" => ("Only W replicas", "仅 W 个副本")],
+        default: "all",
+        label: ("A write goes to", "写入发给"),
+        help: ("If only W get the write, the others depend on repairs.", "若只发给 W 个副本，其余副本只能靠修复补齐。")),
+    param!("op_timeout_ms", 500..=5_000 "ms", default: 500,
+        label: ("Timeout of a request", "请求的期限"),
+        help: ("After this time, the outcome is reported as unknown.", "超过这段时间，就报告结果未知。")),
+    param!("spares", 1..=2, default: 2,
+        label: ("Stand-ins", "替补数"),
+        help: ("Only if stand-ins count towards a quorum.", "仅在替补计入法定人数时起作用。")),
+    param!("fallback_ms", 10..=400 "ms", default: 80,
+        label: ("Ask stand-ins after", "多久之后找替补"),
+        help: ("A coordinator waits this long for the usual servers.", "协调者先等原有的服务器这么久。")),
+    param!("grace_ms", 100..=60_000 "ms", default: 2_000,
+        label: ("Deletions are forgotten after", "多久之后忘记删除"),
+        help: ("Only in the variant that forgets deletions.", "仅在会忘记删除的变体中起作用。")),
+    param!("write_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Each client asks every", "客户端自动请求间隔"),
+        help: ("Half of these requests are writes. Zero turns them off.", "其中一半是写入。0 表示不自动请求。")),
+    param!("join",
+        among [
+            "all" => ("All other replicas", "其他所有副本"),
+            "epochs" => ("N − W + 1, with epochs", "N − W + 1 个，使用纪元"),
+        ],
+        default: "all",
+        label: ("An empty disk waits for", "空磁盘要等待"),
+        help: ("Epochs apply only if there are no stand-ins.", "纪元仅在没有替补时起作用。")),
+    param!("keys", 1..=3, default: 1,
+        label: ("Keys", "键的数量"),
+        help: (
+            "They are called x, y and z. A request that names no key uses x.",
+            "依次名为 x、y、z。未指明键的请求使用 x。",
+        )),
+    param!("story",
+        among ["conflicts" => ("Conflicts", "冲突"), "overlap" => ("R + W > N", "R + W > N")],
+        default: "conflicts",
+        label: ("Story", "故事"),
+        help: (
+            "Which of the two stories on quorums is told. The servers behave the same.",
+            "讲述法定人数的两个故事中的哪一个。服务器的行为不变。",
+        )),
 ];
 
 /// Whether a run tells the story on conflicts, the only one that shows version vectors.
@@ -146,7 +211,7 @@ impl Lesson for QuorumReplicationLesson {
     fn protocol(params: &Params) -> Quorums {
         let chosen = params.of(&PARAMS);
         let homes = chosen.count("nodes");
-        let variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         let sloppy = chosen.get("mode") == 1;
         let has_spares = sloppy || variants.has(Variant::HintsCount);
         Quorums {

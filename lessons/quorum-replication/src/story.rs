@@ -121,9 +121,9 @@ fn one_message(seen: &Seen<'_, Quorums>, to: Option<NodeId>, is: fn(&Message) ->
 }
 
 fn write_quorum(seen: &Seen<'_, Quorums>) -> Option<Subject> {
-    seen.at_end(Subject::Set(0))
+    seen.once_card_reached(Subject::Set(0))
 }
 
 fn read_quorum(seen: &Seen<'_, Quorums>) -> Option<Subject> {
-    seen.at_end(Subject::Set(usize::from(newest(seen.world, true).is_some())))
+    seen.once_card_reached(Subject::Set(usize::from(newest(seen.world, true).is_some())))
 }

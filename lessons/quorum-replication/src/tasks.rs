@@ -13,40 +13,40 @@ use kit::{Memory, NOBODY, add_once, answers, checklist, is_down, mistake, task, 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Quorums>> {
     vec![
-        task!("siblings", ["mode" = "quorum", "variant" = "none"], |world, step| {
+        task!("siblings", settings: ["mode" = "quorum", "variant" = "none"], |world, step| {
             milestone latest(world).siblings.len() > 1
                 => ("two values are stored, and neither replaces the other", "存有两个值，谁也不取代谁");
             conflict(world, step).is_some() => ("a read returns both", "一次读取同时返回两个值");
         }),
-        task!("stale-read", ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 1, "w" = 1], stale_read()),
-        task!("new-then-old", ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2, "repair" = "off"], |world, _, it: Misses| {
+        task!("stale-read", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 1, "w" = 1], stale_read()),
+        task!("new-then-old", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2, "repair" = "off"], |world, _, it: Misses| {
             milestone it.last_read.is_some() => ("a read returns a new value", "一次读取返回新值");
             milestone is_read_quorum(world, &it.behind_read(world)) => (|lang| behind_words(world, it.behind_read(world), lang));
             it.has_gone_back => ("a later read misses it", "之后的一次读取没有读到它");
         }),
-        task!("ghost", ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], |world, step, it: Ghosts| {
+        task!("ghost", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], |world, step, it: Ghosts| {
             milestone !it.unknown.is_empty() => ("a write ends with an unknown outcome", "一次写入以结果未知告终");
             milestone it.is_one_in(&latest(world)) => ("a server has its value", "有服务器存有它的值");
             found(step).any(|register| it.is_one_in(register)) => ("a read returns that value", "一次读取返回这个值");
         }),
-        task!("skewed", ["mode" = "quorum", "variant" = "latest-wins"], |world, _, it: Misses| {
+        task!("skewed", settings: ["mode" = "quorum", "variant" = "latest-wins"], |world, _, it: Misses| {
             it.reads.writes.is_successor_lost(world)
                 => ("a write that follows a read of the older value is answered, and then lost", "读过旧值之后的写入得到答复，随后丢失");
         }),
-        task!("zombie", ["mode" = "quorum", "variant" = "tombstone-dropped"], |_, step, it: Misses| {
+        task!("zombie", settings: ["mode" = "quorum", "variant" = "tombstone-dropped"], |_, step, it: Misses| {
             it.is_read_stale && it.reads_deleted(step)
                 => ("a read returns a value after its deletion was answered", "删除得到答复之后，读取仍返回该值");
         }),
-        task!("stand-in-stale", ["mode" = "sloppy", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], stale_read()),
-        task!("empty-quorum", ["mode" = "disk", "variant" = "joins-empty"], |_, _, it: Misses| {
-            it.emptied.len() == 1, lost it.emptied.len() > 1
+        task!("stand-in-stale", settings: ["mode" = "sloppy", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], stale_read()),
+        task!("empty-quorum", settings: ["mode" = "disk", "variant" = "joins-empty"], |_, _, it: Misses| {
+            it.emptied.len() == 1, impossible_if it.emptied.len() > 1
                 => ("exactly one server's disk is replaced in this run", "本次运行中恰好更换一台服务器的磁盘");
             it.is_read_stale => ("a read then misses an answered write", "随后一次读取漏掉已答复的写入");
         }),
-        task!("unread-copy", ["mode" = "quorum", "variant" = "hints-count"], breaks "fresh-read"),
-        task!("same-number", ["mode" = "quorum", "variant" = "count-forgotten"], breaks "no-lost-write"),
-        task!("build-merge", ["rule" = "merge", "mode" = "quorum", "variant" = "none"], something_is_read()),
-        task!("build-put", ["rule" = "put", "mode" = "quorum", "variant" = "none"], something_is_read()),
+        task!("unread-copy", settings: ["mode" = "quorum", "variant" = "hints-count"], breaks "fresh-read"),
+        task!("same-number", settings: ["mode" = "quorum", "variant" = "count-forgotten"], breaks "no-lost-write"),
+        task!("build-merge", settings: ["rule" = "merge", "mode" = "quorum", "variant" = "none"], something_is_read()),
+        task!("build-put", settings: ["rule" = "put", "mode" = "quorum", "variant" = "none"], something_is_read()),
     ]
 }
 
@@ -67,17 +67,17 @@ fn something_is_read() -> impl Monitor<Quorums> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Quorums>> {
     vec![
-        mistake!("strong", "new-then-old", ["repair" = "off"], solves "new-then-old"),
-        mistake!("failed-write", "ghost", [], solves "ghost"),
-        mistake!("vectors-resolve", "siblings", [], solves "siblings"),
-        mistake!("latest-is-fair", "skewed", ["variant" = "latest-wins"], breaks "no-lost-write"),
-        mistake!("deleted-is-gone", "zombie", ["variant" = "tombstone-dropped"], breaks "fresh-read"),
-        mistake!("any-replica", "empty-quorum", ["mode" = "disk", "variant" = "joins-empty"], breaks "fresh-read"),
-        mistake!("all-copies", "all-copies", ["w" = 3], |world, step| down(world) == 1 && answers(step).any(|(.., reply)| reply.is_none())),
-        mistake!("same-data", "same-data", [], when_remembered(all_change)),
-        mistake!("sum-of-copies", "sum-of-copies", [], |world, _| are_equal(world) && latest(world).values().eq([7])),
-        mistake!("first-copy", "stale-read", ["r" = 1, "w" = 1], solves "stale-read"),
-        mistake!("resistors", "resistors", ["r" = 1, "w" = 1], |world, step| down(world) == 2 && reads_a_value(step)),
+        mistake!("strong", script: "new-then-old", settings: ["repair" = "off"], solves "new-then-old"),
+        mistake!("failed-write", script: "ghost", settings: [], solves "ghost"),
+        mistake!("vectors-resolve", script: "siblings", settings: [], solves "siblings"),
+        mistake!("latest-is-fair", script: "skewed", settings: ["variant" = "latest-wins"], breaks "no-lost-write"),
+        mistake!("deleted-is-gone", script: "zombie", settings: ["variant" = "tombstone-dropped"], breaks "fresh-read"),
+        mistake!("any-replica", script: "empty-quorum", settings: ["mode" = "disk", "variant" = "joins-empty"], breaks "fresh-read"),
+        mistake!("all-copies", script: "all-copies", settings: ["w" = 3], |world, step| down(world) == 1 && answers(step).any(|(.., reply)| reply.is_none())),
+        mistake!("same-data", script: "same-data", settings: [], when_remembered(all_change)),
+        mistake!("sum-of-copies", script: "sum-of-copies", settings: [], |world, _| are_equal(world) && latest(world).values().eq([7])),
+        mistake!("first-copy", script: "stale-read", settings: ["r" = 1, "w" = 1], solves "stale-read"),
+        mistake!("resistors", script: "resistors", settings: ["r" = 1, "w" = 1], |world, step| down(world) == 2 && reads_a_value(step)),
     ]
 }
 

@@ -13,7 +13,7 @@ use engine::sim::{NodeId, World};
 use kit::register::request_rows;
 use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Params, Picture, ViewRow};
-use kit::{joined, row, strung};
+use kit::{disk_row, joined, memory_row, strung};
 
 /// The colours of reads and of writes.
 const READ: Tint = Tint(5);
@@ -124,7 +124,7 @@ fn server_rows(quorums: &Quorums, disk: &Disk, running: &[Running], lang: Lang) 
         let texts = texts.filter(|(_, text)| !text.is_empty());
         let text = strung(texts.map(|(key, text)| keyed(key, text)), "; ");
         if !text.is_empty() {
-            rows.push(row(name, text, true));
+            rows.push(disk_row(name, text));
         }
     };
     add(lang.pick("values", "值"), &|part| {
@@ -138,7 +138,7 @@ fn server_rows(quorums: &Quorums, disk: &Disk, running: &[Running], lang: Lang) 
     add(lang.pick("keeps it for", "代为保管"), &|part| names(quorums, part.kept_for.iter().copied()));
     add(lang.pick("still asks", "还在询问"), &|part| names(quorums, part.missing.iter().copied()));
     let running = joined(running.iter().map(|one| coordinated(quorums, one, lang)), "; ");
-    rows.push(row(lang.pick("coordinates", "正在协调"), running, false));
+    rows.push(memory_row(lang.pick("coordinates", "正在协调"), running));
     rows
 }
 
@@ -159,7 +159,7 @@ fn client_rows(quorums: &Quorums, client: &Client, lang: Lang) -> Vec<ViewRow> {
     let contexts = keys().map(|(key, seen)| keyed(key, vector(&seen.vector, quorums)));
     let waiting = client.waiting.map(|waiting| keyed(waiting.key, asked(waiting.command, lang)));
     let mut rows = Vec::from(request_rows(waiting, name(quorums, client.server), client.queue.count(), lang));
-    rows.push(row(lang.pick("was told", "得知的值"), joined(seen, ", "), false));
-    rows.push(row(lang.pick("context", "上下文"), joined(contexts, "; "), false));
+    rows.push(memory_row(lang.pick("was told", "得知的值"), joined(seen, ", ")));
+    rows.push(memory_row(lang.pick("context", "上下文"), joined(contexts, "; ")));
     rows
 }

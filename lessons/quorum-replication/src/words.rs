@@ -176,36 +176,100 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
     };
     let mut row = kit::messages! { wanted, match message {
-        Ask { command: command @ Command::Put(value), .. } => Client Asks "C" "put"
-            ("write", "写入") + {(format!("{}={value}", Key(key)), tint(Some(*value)))}, {asked(*command, lang)};
-        Ask { command: Command::Get, .. } => Client Asks "C" "get" ("read {}", "读取 {}", Key(key)), {asked(Command::Get, lang)};
-        Ask { command, .. } => Client Asks "C" "put" {asked(*command, lang)};
-        Answer { wrote: Some(_), register, .. } => Client Answers "A" "on_answer" ("written", "已写入"),
-            ("written; the values are now {}", "已写入；现在的值是 {}", values(register));
-        Answer { register, .. } => Client Answers "A" "on_answer" ("found", "读到") + {chip(register)}, ("values: {}", "值：{}", values(register));
-        Unknown { .. } => Client Answers "?" "on_silence" ("too few copies", "副本不足"),
-            ("too few answers: the outcome is unknown", "应答不足：结果未知");
-        Write { register, .. } => Data Asks "Wr" "merged" ("store", "保存") + {chip(register)},
-            ("take this into your copy: {}", "并入你的副本：{}", versioned(register, lang));
-        Rewrite(.., register) => Data Asks "Wr" "merged" ("store", "保存") + {chip(register)},
-            ("confirm this in the current epoch: {}", "请在当前纪元确认：{}", values(register));
-        Written { .. } => Data Answers "ok" "count" ("stored", "已保存"), ("it is in my copy", "已并入副本");
-        WrittenIn(..) => Data Answers "ok" "check_epoch" ("stored", "已保存"), ("it is in my copy", "已并入副本");
-        Read { .. } => Control Asks "Rd" "on_copy_message" ("your copy?", "你的副本？"), ("what is in your copy?", "你的副本里有什么？");
-        Have { register, .. } => Control Answers "V" "on_have" ("I have", "我有") + {chip(register)},
-            ("my copy has {}", "我的副本：{}", values(register));
-        Hint { home, register, .. } => Vote Asks "H" "on_hint" ("keep", "代为保管") + {chip(register)},
-            ("keep this for S{home}: {}", "替 S{home} 保管：{}", values(register));
-        Handoff(register) => Vote Asks "O" "take" ("deliver", "移交") + {chip(register)},
-            ("I kept this for you: {}", "替你保管的：{}", values(register));
-        TakenOver(_) => Vote Answers "O+" "on_taken_over" ("received", "已接收"), ("I have taken it over", "已经接收");
-        Compare(_) | Keyed(..) => Periodic Asks "=" "on_copy_message" ("same copy?", "副本一致吗？"),
-            ("do you know the same writes as I?", "你知道的写入和我一样吗？");
-        Sync { register, .. } => Data Answers "S" "merged" ("I have", "我有") + {chip(register)},
-            ("no, I have {}", "不一样，我有 {}", versioned(register, lang));
-        Fetch { .. } => Control Asks "F" "on_copy_message" ("copy?", "副本？"), ("my disk is empty: what do you have?", "我的磁盘是空的：你有什么？");
-        Copy { register, .. } | CompleteCopy(_, register) => Data Answers "F+" "on_fetched" ("I have", "我有") + {chip(register)},
-            ("I have {}", "我有 {}", values(register));
+        Ask { command: command @ Command::Put(value), .. } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "put",
+            label: ("write", "写入"), badge: (format!("{}={value}", Key(key)), tint(Some(*value))),
+            description: {asked(*command, lang)},
+        }
+        Ask { command: Command::Get, .. } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "get",
+            label: ("read {}", "读取 {}", Key(key)),
+            description: {asked(Command::Get, lang)},
+        }
+        Ask { command, .. } => {
+            kind: Client, exchange: Asks, letters: "C", handler: "put",
+            label: {asked(*command, lang)},
+        }
+        Answer { wrote: Some(_), register, .. } => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
+            label: ("written", "已写入"),
+            description: ("written; the values are now {}", "已写入；现在的值是 {}", values(register)),
+        }
+        Answer { register, .. } => {
+            kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
+            label: ("found", "读到"), badge: chip(register),
+            description: ("values: {}", "值：{}", values(register)),
+        }
+        Unknown { .. } => {
+            kind: Client, exchange: Answers, letters: "?", handler: "on_silence",
+            label: ("too few copies", "副本不足"),
+            description: ("too few answers: the outcome is unknown", "应答不足：结果未知"),
+        }
+        Write { register, .. } => {
+            kind: Data, exchange: Asks, letters: "Wr", handler: "merged",
+            label: ("store", "保存"), badge: chip(register),
+            description: ("take this into your copy: {}", "并入你的副本：{}", versioned(register, lang)),
+        }
+        Rewrite(.., register) => {
+            kind: Data, exchange: Asks, letters: "Wr", handler: "merged",
+            label: ("store", "保存"), badge: chip(register),
+            description: ("confirm this in the current epoch: {}", "请在当前纪元确认：{}", values(register)),
+        }
+        Written { .. } => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "count",
+            label: ("stored", "已保存"),
+            description: ("it is in my copy", "已并入副本"),
+        }
+        WrittenIn(..) => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "check_epoch",
+            label: ("stored", "已保存"),
+            description: ("it is in my copy", "已并入副本"),
+        }
+        Read { .. } => {
+            kind: Control, exchange: Asks, letters: "Rd", handler: "on_copy_message",
+            label: ("your copy?", "你的副本？"),
+            description: ("what is in your copy?", "你的副本里有什么？"),
+        }
+        Have { register, .. } => {
+            kind: Control, exchange: Answers, letters: "V", handler: "on_have",
+            label: ("I have", "我有"), badge: chip(register),
+            description: ("my copy has {}", "我的副本：{}", values(register)),
+        }
+        Hint { home, register, .. } => {
+            kind: Vote, exchange: Asks, letters: "H", handler: "on_hint",
+            label: ("keep", "代为保管"), badge: chip(register),
+            description: ("keep this for S{home}: {}", "替 S{home} 保管：{}", values(register)),
+        }
+        Handoff(register) => {
+            kind: Vote, exchange: Asks, letters: "O", handler: "take",
+            label: ("deliver", "移交"), badge: chip(register),
+            description: ("I kept this for you: {}", "替你保管的：{}", values(register)),
+        }
+        TakenOver(_) => {
+            kind: Vote, exchange: Answers, letters: "O+", handler: "on_taken_over",
+            label: ("received", "已接收"),
+            description: ("I have taken it over", "已经接收"),
+        }
+        Compare(_) | Keyed(..) => {
+            kind: Periodic, exchange: Asks, letters: "=", handler: "on_copy_message",
+            label: ("same copy?", "副本一致吗？"),
+            description: ("do you know the same writes as I?", "你知道的写入和我一样吗？"),
+        }
+        Sync { register, .. } => {
+            kind: Data, exchange: Answers, letters: "S", handler: "merged",
+            label: ("I have", "我有"), badge: chip(register),
+            description: ("no, I have {}", "不一样，我有 {}", versioned(register, lang)),
+        }
+        Fetch { .. } => {
+            kind: Control, exchange: Asks, letters: "F", handler: "on_copy_message",
+            label: ("copy?", "副本？"),
+            description: ("my disk is empty: what do you have?", "我的磁盘是空的：你有什么？"),
+        }
+        Copy { register, .. } | CompleteCopy(_, register) => {
+            kind: Data, exchange: Answers, letters: "F+", handler: "on_fetched",
+            label: ("I have", "我有"), badge: chip(register),
+            description: ("I have {}", "我有 {}", values(register)),
+        }
     }};
     if let (Wanted::Description(_), Some(text)) = (wanted, &mut row.text) {
         text.verb = keyed(key, core::mem::take(&mut text.verb));
@@ -220,27 +284,72 @@ pub fn note(note: &Note, world: Option<&World<Quorums>>, lang: Lang) -> NoteRow 
         .map(World::protocol)
         .is_some_and(|it| it.homes > 1 && it.spares == 0 && !it.variants.has(Variant::JoinsEmpty));
     kit::notes! { world, lang, match note {
-        Took { dot, value, .. } => Minor
-            {match value {
+        Took { dot, value, .. } => {
+            rank: Minor,
+            text: {match value {
                 Some(value) => say!(lang, "accepts the value {value} as its write number {}", "收下值 {value}，记为自己的第 {} 次写入", dot.number),
                 None => say!(lang, "accepts a deletion as its write number {}", "收下一次删除，记为自己的第 {} 次写入", dot.number),
-            }}, moment "stored" "已保存", begins ("waits for copies", "等待副本") {WRITE};
-        Merged => Minor ("updates its copy with what another server knows", "用别的服务器所知的内容更新副本"), moment "stored" "已保存";
-        PutDone => Minor ("counts enough copies of a write, and answers the client", "凑齐写入所需的副本，答复客户端"),
-            mark Commit, moment "quorum" "凑齐", ends state;
-        GetDone => Minor ("has enough copies for a read, and answers the client", "凑齐读取所需的副本，答复客户端"), mark Commit, moment "quorum" "凑齐";
-        Repairs(id) => Minor ("sends S{id} the result of a read, to bring it up to date", "把读取的结果发给 S{id}，让它补齐副本");
-        TimedOut => Major ("gives up on a request that too few servers have answered", "因应答的服务器太少而放弃一个请求"), moment "timeout" "超时", ends state;
-        StandsIn { spare, home } => Major ("asks S{spare} to stand in for S{home}", "请 S{spare} 代替 S{home}");
-        HandedOver(id) => Major ("receives the writes that S{id} kept for it", "收到 S{id} 替它保管的写入");
-        Empty if refills => Major ("starts with an empty disk, and asks the others for their copies", "从空磁盘启动，向其他服务器索取副本"),
-            mark Role, moment "empty disk" "空磁盘", begins ("refills its disk", "补齐磁盘") {Tint(2)};
-        Empty => Major ("starts with an empty disk", "从空磁盘启动"), mark Role, moment "empty disk" "空磁盘", ends state;
-        Joined => Major ("has fetched enough copies, and counts for reads again", "已取回足够的副本，重新参与读取"),
-            mark Role, moment "complete" "已补齐", ends state;
-        GaveUp => Detail ("stops waiting, and does not know the outcome of its request", "不再等待，不知道请求的结果"), mark Client;
-        Busy => Minor ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求");
-        Forgot => Major ("forgets that the value was deleted", "忘记了这个值已被删除");
+            }},
+            history_label: ("stored", "已保存"), begins_state: ("waits for copies", "等待副本"), tint: WRITE,
+        }
+        Merged => {
+            rank: Minor, text: ("updates its copy with what another server knows", "用别的服务器所知的内容更新副本"),
+            history_label: ("stored", "已保存"),
+        }
+        PutDone => {
+            rank: Minor,
+            text: ("counts enough copies of a write, and answers the client", "凑齐写入所需的副本，答复客户端"),
+            timeline_mark: Commit, history_label: ("quorum", "凑齐"), ends_state: true,
+        }
+        GetDone => {
+            rank: Minor,
+            text: ("has enough copies for a read, and answers the client", "凑齐读取所需的副本，答复客户端"),
+            timeline_mark: Commit, history_label: ("quorum", "凑齐"),
+        }
+        Repairs(id) => {
+            rank: Minor,
+            text: ("sends S{id} the result of a read, to bring it up to date", "把读取的结果发给 S{id}，让它补齐副本"),
+        }
+        TimedOut => {
+            rank: Major,
+            text: ("gives up on a request that too few servers have answered", "因应答的服务器太少而放弃一个请求"),
+            history_label: ("timeout", "超时"), ends_state: true,
+        }
+        StandsIn { spare, home } => {
+            rank: Major, text: ("asks S{spare} to stand in for S{home}", "请 S{spare} 代替 S{home}"),
+        }
+        HandedOver(id) => {
+            rank: Major, text: ("receives the writes that S{id} kept for it", "收到 S{id} 替它保管的写入"),
+        }
+        Empty if refills => {
+            rank: Major,
+            text: (
+                "starts with an empty disk, and asks the others for their copies",
+                "从空磁盘启动，向其他服务器索取副本",
+            ),
+            timeline_mark: Role,
+            history_label: ("empty disk", "空磁盘"),
+            begins_state: ("refills its disk", "补齐磁盘"),
+            tint: Tint(2),
+        }
+        Empty => {
+            rank: Major, text: ("starts with an empty disk", "从空磁盘启动"),
+            timeline_mark: Role, history_label: ("empty disk", "空磁盘"), ends_state: true,
+        }
+        Joined => {
+            rank: Major,
+            text: ("has fetched enough copies, and counts for reads again", "已取回足够的副本，重新参与读取"),
+            timeline_mark: Role, history_label: ("complete", "已补齐"), ends_state: true,
+        }
+        GaveUp => {
+            rank: Detail,
+            text: ("stops waiting, and does not know the outcome of its request", "不再等待，不知道请求的结果"),
+            timeline_mark: Client,
+        }
+        Busy => {
+            rank: Minor, text: ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求"),
+        }
+        Forgot => { rank: Major, text: ("forgets that the value was deleted", "忘记了这个值已被删除") }
     }}
 }
 

@@ -16,13 +16,13 @@ fn reads<const VALUE: Value>() -> impl Monitor<Raft> {
 #[rustfmt::skip]
 pub fn runs() -> Vec<Refutation<Raft>> {
     vec![
-        mistake!("deaf-leader", "published.deaf-leader", ["nodes" = 3], solves "deaf-leader"),
-        mistake!("deaf-follower", "published.deaf-follower", [], leaders_come_and_go()),
-        mistake!("rejoin", "published.rejoin", ["nodes" = 3], when_remembered(healthy_leader_deposed)),
-        mistake!("old-append", "published.old-append", ["nodes" = 3], reads::<4>()),
-        mistake!("paused-leader", "published.paused-leader", ["nodes" = 3], reads::<2>()),
-        mistake!("wrong-clocks", "published.wrong-clocks", ["nodes" = 3], reads::<2>()),
-        mistake!("hopeless-pre-vote", "published.hopeless-pre-vote", ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
-        mistake!("former-leader", "published.former-leader", ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
+        mistake!("deaf-leader", script: "published.deaf-leader", settings: ["nodes" = 3], solves "deaf-leader"),
+        mistake!("deaf-follower", script: "published.deaf-follower", settings: [], leaders_come_and_go()),
+        mistake!("rejoin", script: "published.rejoin", settings: ["nodes" = 3], when_remembered(healthy_leader_deposed)),
+        mistake!("old-append", script: "published.old-append", settings: ["nodes" = 3], reads::<4>()),
+        mistake!("paused-leader", script: "published.paused-leader", settings: ["nodes" = 3], reads::<2>()),
+        mistake!("wrong-clocks", script: "published.wrong-clocks", settings: ["nodes" = 3], reads::<2>()),
+        mistake!("hopeless-pre-vote", script: "published.hopeless-pre-vote", settings: ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
+        mistake!("former-leader", script: "published.former-leader", settings: ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
     ]
 }

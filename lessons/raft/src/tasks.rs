@@ -23,61 +23,61 @@ const LEADERS_MANY: u32 = 8;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Raft>> {
     vec![
-        task!("two-terms", ["variant" = "none"], |world, _, it: Elections| {
+        task!("two-terms", settings: ["variant" = "none"], |world, _, it: Elections| {
             milestone it.recent_term(world).is_some() => ("a leader is elected", "选出一个领导者");
             it.has_two_terms => ("within a minute of that, an election is won in another term", "此后一分钟内，另一个任期的选举成功");
         }),
-        task!("two-leaders", ["variant" = "none"], |world, step| {
+        task!("two-leaders", settings: ["variant" = "none"], |world, step| {
             several_lead(world) => ("two servers believe that they lead", "两台服务器都自认为是领导者");
             is_answered(step, Reply::Written) => ("a write is confirmed while both do", "在此期间，一次写入得到确认");
         }),
-        task!("lost-entry", ["variant" = "none"], |world, _, it: OwnEntries| {
+        task!("lost-entry", settings: ["variant" = "none"], |world, _, it: OwnEntries| {
             milestone it.is_one_exposed(world)
                 => ("a leader appends an entry that no majority stores", "领导者追加了一个条目，而多数派没有存下它");
             it.is_one_deleted => ("that server deletes the entry", "这台服务器删除了该条目");
         }),
-        task!("no-leader", ["variant" = "none", "nodes" = 5], |world, _| {
+        task!("no-leader", settings: ["variant" = "none", "nodes" = 5], |world, _| {
             all_run(world) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
             !world.protocol().server_ids().any(|id| leads(world, id)) => (|lang| no_leader_words(world, lang));
             lasts Micros::from_s(10);
         }),
-        task!("deaf-leader", ["variant" = "none", "nodes" = 5, "check_quorum" = "off"], |world, _| {
+        task!("deaf-leader", settings: ["variant" = "none", "nodes" = 5, "check_quorum" = "off"], |world, _| {
             all_run(world) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
             followers_talk(world) => ("a server leads, and the others can talk to each other", "有领导者，其余服务器能互相通信");
             client_waits(world) => ("a client waits for its answer", "有客户端在等待答复");
             lasts Micros::from_s(5);
         }),
-        task!("stale-read", ["variant" = "none", "reads" = "lease"], breaks "fresh-reads"),
-        task!("replace-server", ["variant" = "none", "nodes" = 5, "membership" = "on"], |world, _| {
+        task!("stale-read", settings: ["variant" = "none", "reads" = "lease"], breaks "fresh-reads"),
+        task!("replace-server", settings: ["variant" = "none", "nodes" = 5, "membership" = "on"], |world, _| {
             has_spare_joined(world) => ("the leader has committed that S5 joins", "领导者已提交 S5 的加入");
             has_another_left(world) => ("the leader has committed that another server leaves", "领导者已提交另一台服务器的退出");
         }),
-        task!("needs-snapshot", ["variant" = "none", "nodes" = 5, "snapshot_after" = 5], |world, step| {
+        task!("needs-snapshot", settings: ["variant" = "none", "nodes" = 5, "snapshot_after" = 5], |world, step| {
             milestone is_one_behind_snapshot(world)
                 => ("a follower lacks entries that the leader keeps only in its snapshot", "跟随者缺少的条目，领导者只留在快照里");
             noted(step, |_, note| matches!(note, Note::SnapshotInstalled { .. }))
                 => ("the follower installs that snapshot", "跟随者装入这个快照");
         }),
-        task!("break-vote", ["variant" = "vote-not-persisted"], breaks "election-safety"),
-        task!("break-commit", ["variant" = "commit-by-counting"], breaks "leader-completeness"),
-        task!("break-log", ["variant" = "no-up-to-date-check"], breaks "leader-completeness"),
-        task!("half-cut", ["variant" = "none", "nodes" = 3, "pre_vote" = "off", "no_op" = "off"], |world, _, it: Elections| {
+        task!("break-vote", settings: ["variant" = "vote-not-persisted"], breaks "election-safety"),
+        task!("break-commit", settings: ["variant" = "commit-by-counting"], breaks "leader-completeness"),
+        task!("break-log", settings: ["variant" = "no-up-to-date-check"], breaks "leader-completeness"),
+        task!("half-cut", settings: ["variant" = "none", "nodes" = 3, "pre_vote" = "off", "no_op" = "off"], |world, _, it: Elections| {
             no_server_is_down(world) => ("no server is down", "没有服务器宕机");
             it.was_won_with_one_cut => ("an election is won while a single link is cut", "只有一条链路被切断时，有选举选出领导者");
             it.wins >= LEADERS_MANY => ("{} elections are won: {} so far", "{} 次选举选出领导者：目前 {} 次", LEADERS_MANY, it.wins);
         }),
-        task!("break-disk", ["variant" = "term-vote-apart", "nodes" = 5], breaks "election-safety"),
-        task!("break-pre-vote", ["variant" = "pre-vote-for-any-log", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
-        task!("break-count", ["variant" = "pre-vote-counted", "nodes" = 3, "pre_vote" = "on", "election_spread_ms" = 600], breaks "election-safety"),
-        task!("break-silent", ["variant" = "silent-leader-counts", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
-        task!("break-reads", ["variant" = "reads-unconfirmed", "nodes" = 5], breaks "fresh-reads"),
-        task!("break-members", ["variant" = "early-change", "nodes" = 5, "membership" = "on", "clients" = 2], breaks "leader-completeness"),
-        task!("break-snapshot", ["variant" = "log-kept", "nodes" = 3, "snapshot_after" = 1, "clients" = 2], breaks "log-matching"),
-        task!("break-roster", ["variant" = "members-forgotten", "nodes" = 3, "membership" = "on", "snapshot_after" = 2], breaks "leader-completeness"),
-        task!("break-apply", ["variant" = "commits-too-far", "nodes" = 3, "clients" = 2], breaks "state-machine-safety"),
-        task!("build-vote", ["rule" = "vote", "variant" = "none", "nodes" = 3], committed()),
-        task!("build-commit", ["rule" = "commit", "variant" = "none", "nodes" = 5], committed()),
-        task!("build-accept", ["rule" = "accept", "variant" = "none", "nodes" = 3], committed()),
+        task!("break-disk", settings: ["variant" = "term-vote-apart", "nodes" = 5], breaks "election-safety"),
+        task!("break-pre-vote", settings: ["variant" = "pre-vote-for-any-log", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
+        task!("break-count", settings: ["variant" = "pre-vote-counted", "nodes" = 3, "pre_vote" = "on", "election_spread_ms" = 600], breaks "election-safety"),
+        task!("break-silent", settings: ["variant" = "silent-leader-counts", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
+        task!("break-reads", settings: ["variant" = "reads-unconfirmed", "nodes" = 5], breaks "fresh-reads"),
+        task!("break-members", settings: ["variant" = "early-change", "nodes" = 5, "membership" = "on", "clients" = 2], breaks "leader-completeness"),
+        task!("break-snapshot", settings: ["variant" = "log-kept", "nodes" = 3, "snapshot_after" = 1, "clients" = 2], breaks "log-matching"),
+        task!("break-roster", settings: ["variant" = "members-forgotten", "nodes" = 3, "membership" = "on", "snapshot_after" = 2], breaks "leader-completeness"),
+        task!("break-apply", settings: ["variant" = "commits-too-far", "nodes" = 3, "clients" = 2], breaks "state-machine-safety"),
+        task!("build-vote", settings: ["rule" = "vote", "variant" = "none", "nodes" = 3], committed()),
+        task!("build-commit", settings: ["rule" = "commit", "variant" = "none", "nodes" = 5], committed()),
+        task!("build-accept", settings: ["rule" = "accept", "variant" = "none", "nodes" = 3], committed()),
     ]
 }
 

@@ -13,7 +13,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{self, Cell, Column, NodeTable, Pictogram, Point, SceneSet, Zone};
 use kit::session::{Logs, Params, Picture, Place, ViewRow};
-use kit::{NOBODY, joined, number, placed, row};
+use kit::{NOBODY, disk_row, joined, memory_row, number, placed};
 
 /// How many cells of a log the stage shows: the last.
 const CELLS_MAX: usize = 7;
@@ -120,15 +120,15 @@ fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
 fn server_rows(world: &World<Raft>, disk: &Disk, server: Option<&Server>, lang: Lang) -> Vec<ViewRow> {
     let named = |id: Option<NodeId>| id.map_or(NOBODY.to_owned(), |id| RaftLesson::name(world, id));
     let mut rows = vec![
-        row("currentTerm", disk.current_term.to_string(), true),
-        row("votedFor", named(disk.voted_for), true),
-        row("log[]", log(disk), true),
+        disk_row("currentTerm", disk.current_term.to_string()),
+        disk_row("votedFor", named(disk.voted_for)),
+        disk_row("log[]", log(disk)),
     ];
     let raft = world.protocol();
     if raft.membership {
         let members = raft.members(&disk.log).into_iter();
         let members = members.map(|id| RaftLesson::name(world, id));
-        rows.push(row(lang.pick("members", "成员"), joined(members, " "), true));
+        rows.push(disk_row(lang.pick("members", "成员"), joined(members, " ")));
     }
     let Some(server) = server else {
         return rows;
@@ -137,16 +137,15 @@ fn server_rows(world: &World<Raft>, disk: &Disk, server: Option<&Server>, lang: 
     let values = server.register.values.iter();
     let indexes = |of: &[u64]| of.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
     rows.extend([
-        row("commitIndex", server.commit_index.to_string(), false),
-        row("lastApplied", server.last_applied.to_string(), false),
-        row("leader", named(server.leader), false),
-        row("votes", joined(votes, " "), false),
-        row("nextIndex[]", indexes(&server.next_index), false),
-        row("matchIndex[]", indexes(&server.match_index), false),
-        row(
+        memory_row("commitIndex", server.commit_index.to_string()),
+        memory_row("lastApplied", server.last_applied.to_string()),
+        memory_row("leader", named(server.leader)),
+        memory_row("votes", joined(votes, " ")),
+        memory_row("nextIndex[]", indexes(&server.next_index)),
+        memory_row("matchIndex[]", indexes(&server.match_index)),
+        memory_row(
             lang.pick("state machine", "状态机"),
             joined(values.map(|(key, value)| format!("{key}={value}")), " "),
-            false,
         ),
     ]);
     rows

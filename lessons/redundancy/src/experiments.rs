@@ -6,7 +6,7 @@ use engine::i18n::{Text, text};
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{self, FINE, Formula, axis, line, lines, points, wrong};
+use kit::sweep::{self, FINE, Formula, axis, lines, points, wrong};
 use kit::{at_least, param};
 
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(2)];
@@ -18,20 +18,26 @@ const LIFE: Axis = axis(Text::new("Time to first outage / MTTF", "首次中断�
 #[rustfmt::skip]
 static SIZE: [Param; 3] = [
     FINE,
-    param!("nodes", 1..=7, 2, "Modules (n)", "模块数（n）", "They fail independently.", "各模块独立失效。"),
-    param!("needed", 1..=7, 1, "Modules needed (k)", "所需模块数（k）", "A value above n counts as n.", "大于 n 时按 n 计。"),
+    param!("nodes", 1..=7, default: 2,
+        label: ("Modules (n)", "模块数（n）"),
+        help: ("They fail independently.", "各模块独立失效。")),
+    param!("needed", 1..=7, default: 1,
+        label: ("Modules needed (k)", "所需模块数（k）"),
+        help: ("A value above n counts as n.", "大于 n 时按 n 计。")),
 ];
 #[rustfmt::skip]
 static DOWN: [Param; 2] = [
     FINE,
-    param!("down_pct", 1..=50 "%", 10, "Unavailability of a module (u)", "单个模块的不可用度（u）",
-        "It includes the common cause.", "其中包含共因故障。"),
+    param!("down_pct", 1..=50 "%", default: 10,
+        label: ("Unavailability of a module (u)", "单个模块的不可用度（u）"),
+        help: ("It includes the common cause.", "其中包含共因故障。")),
 ];
 #[rustfmt::skip]
 static SPEED: [Param; 2] = [
     FINE,
-    param!("repair", 0..=100, 10, "Repair rate (μ)", "修复率（μ）",
-        "It is a multiple of the failure rate. Zero means no repair.", "以失效率的倍数表示。零表示不维修。"),
+    param!("repair", 0..=100, default: 10,
+        label: ("Repair rate (μ)", "修复率（μ）"),
+        help: ("It is a multiple of the failure rate. Zero means no repair.", "以失效率的倍数表示。零表示不维修。")),
 ];
 
 /// The formula of a series.
@@ -44,7 +50,7 @@ fn sizes(all: [Size; 3]) -> Vec<Series> {
 }
 
 fn measured(_: &Params) -> Vec<Series> {
-    vec![line(Text::new("measured", "实测"), 5)]
+    vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
 fn size(params: &Params) -> Size {

@@ -80,7 +80,7 @@ fn is_stopped(world: &Plant, id: NodeId) -> bool {
 
 /// Requests go on all the time, so a sentence about one waits for its card.
 fn late(seen: &Seen<'_, Redundancy>, subject: Option<Subject>) -> Option<Subject> {
-    seen.at_end(subject?)
+    seen.once_card_reached(subject?)
 }
 
 fn front_fact(seen: &Seen<'_, Redundancy>, name: &'static str) -> Option<Subject> {

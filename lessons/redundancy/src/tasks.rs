@@ -15,11 +15,11 @@ const HANDOVER: Micros = Micros::from_ms(500);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Redundancy>> {
     vec![
-        task!("twins", ["mode" = "standby", "variant" = "none", "nodes" = 2], |world, _| {
+        task!("twins", settings: ["mode" = "standby", "variant" = "none", "nodes" = 2], |world, _| {
             count(world, is_active) > 1 => ("two modules are active: {} now", "两个模块同时主用：目前为 {}", count(world, is_active));
             lasts Micros::from_s(10);
         }),
-        task!("quick", [
+        task!("quick", settings: [
             "mode" = "standby", "variant" = "none", "interval_ms" = 1000, "start" = "hot", "drill" = "off"
         ], |world, step, it: Progress| {
             never inputs(step).any(hurries) => ("no timer is fired by hand, and no clock is sped up", "不手动触发定时器，也不调快时钟");
@@ -27,17 +27,17 @@ pub fn tasks() -> Vec<Task<Redundancy>> {
             it.m1_left_at.is_some_and(|at| world.now() - at <= HANDOVER) && takes_over(step)
                 => ("a spare then takes over, within 0.5 s after M1 was last active", "随后备机完成接管，距 M1 不再主用不超过 0.5 秒");
         }),
-        task!("silent", ["mode" = "standby", "variant" = "none", "nodes" = 2, "drill_s" = 10, "start" = "hot"], |world, _, it: Progress| {
+        task!("silent", settings: ["mode" = "standby", "variant" = "none", "nodes" = 2, "drill_s" = 10, "start" = "hot"], |world, _, it: Progress| {
             milestone count(world, is_trap) > 0 => ("a spare with a defect is shown as ready", "有故障的备机显示为就绪");
             it.trapped_at.is_some() => ("the active module then crashes, and the service is out", "此时主用模块崩溃，服务中断");
             waits OUTAGE, since it.trapped_at => ("the outage lasts", "服务持续中断");
         }),
-        task!("domino", ["mode" = "standby", "variant" = "none", "nodes" = 3, "versions" = 2, "resend" = "on"], |world, step| {
+        task!("domino", settings: ["mode" = "standby", "variant" = "none", "nodes" = 3, "versions" = 2, "resend" = "on"], |world, step| {
             most_poisoned(world) > 1 => ("one request halts two modules: {} now", "一个请求使两个模块停机：目前为 {}", most_poisoned(world));
             count(world, runs) == 0 => ("no module is left running: {} now", "不剩运行中的模块：目前为 {}", count(world, runs));
             poisons_another(world, step) => ("that request is what stops the last one", "最后一个模块正是因这个请求而停机");
         }),
-        task!("blind-spot", [
+        task!("blind-spot", settings: [
             "mode" = "standby", "variant" = "none", "nodes" = 2, "drill" = "side", "drill_s" = 10
         ], |world, step, it: Progress| {
             it.blind_drills >= 2 => ("a spare with a defect passes two drills: {} now", "有故障的备机通过两次演练：目前为 {}", it.blind_drills);
@@ -45,23 +45,23 @@ pub fn tasks() -> Vec<Task<Redundancy>> {
             noted(step, |_, note| *note == Note::Ignores)
                 => ("the spare's timer runs out, but it does not take over", "备机的定时器到期，它却没有接管");
         }),
-        task!("break-promotion", ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
-        task!("break-ping", ["mode" = "standby", "variant" = "untested-standby", "nodes" = 2, "drill_s" = 10], |world, step| {
+        task!("break-promotion", settings: ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
+        task!("break-ping", settings: ["mode" = "standby", "variant" = "untested-standby", "nodes" = 2, "drill_s" = 10], |world, step| {
             milestone count(world, has_defect) > 0 => ("a module has a defect", "一个模块有故障");
             passes_with_defect(world, step)
                 => ("it passes F's check as a spare", "它作为备机通过了 F 的检查");
         }),
-        task!("break-version", ["mode" = "together", "variant" = "same-mistake", "nodes" = 3, "needed" = 2, "rooms" = 3],
+        task!("break-version", settings: ["mode" = "together", "variant" = "same-mistake", "nodes" = 3, "needed" = 2, "rooms" = 3],
             breaks "not-all-at-once"),
-        task!("break-room", ["mode" = "together", "variant" = "same-room", "nodes" = 3, "needed" = 2, "versions" = 3],
+        task!("break-room", settings: ["mode" = "together", "variant" = "same-room", "nodes" = 3, "needed" = 2, "versions" = 3],
             breaks "not-all-at-once"),
-        task!("break-capacity", ["mode" = "standby", "variant" = "standby-too-small", "rate" = 6, "capacity" = 10],
+        task!("break-capacity", settings: ["mode" = "standby", "variant" = "standby-too-small", "rate" = 6, "capacity" = 10],
             breaks "carries"),
-        task!("build-count", ["rule" = "count", "mode" = "together", "variant" = "none"], |world, step| {
+        task!("build-count", settings: ["rule" = "count", "mode" = "together", "variant" = "none"], |world, step| {
             milestone stopped(world) > 0 => ("a module has stopped", "有模块停机");
             is_masked(world, step) => ("a request is still served", "请求仍然成功");
         }),
-        task!("build-takeover", ["rule" = "takeover", "mode" = "standby", "variant" = "none"], |_, step| {
+        task!("build-takeover", settings: ["rule" = "takeover", "mode" = "standby", "variant" = "none"], |_, step| {
             takes_over(step) => ("a spare takes over", "备机完成接管");
         }),
     ]
@@ -71,16 +71,16 @@ pub fn tasks() -> Vec<Task<Redundancy>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Redundancy>> {
     vec![
-        mistake!("twice", "twice", ["mode" = "repair", "nodes" = 2, "needed" = 1, "crews" = 0, "mtbf_s" = 20],
+        mistake!("twice", script: "twice", settings: ["mode" = "repair", "nodes" = 2, "needed" = 1, "crews" = 0, "mtbf_s" = 20],
             |world, _| has_failed(world) && stopped(world) == 2 && world.now() < Micros::from_s(40)),
-        mistake!("more-nines", "break-room", ["nodes" = 7, "needed" = 1, "rooms" = 1], |world, _| has_failed(world) && stopped(world) == 7),
-        mistake!("harmonic", "build-count", ["needed" = 1], solves "build-count"),
-        mistake!("it-beats", "it-beats", ["mode" = "standby", "self_test" = "off"], when(is_useless)),
-        mistake!("free-spare", "free-spare", ["mode" = "standby", "nodes" = 2, "drill" = "off"], when(is_useless)),
-        mistake!("instant", "build-takeover", ["mode" = "standby", "nodes" = 2], |world, _| has_failed(world) && is_sound(world, M2)),
-        mistake!("no-backup", "break-version", ["versions" = 1], solves "domino"),
-        mistake!("listed", "break-promotion", ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
-        mistake!("any-node", "any-node", [], when_lasting::<Redundancy>(Micros::from_s(2),
+        mistake!("more-nines", script: "break-room", settings: ["nodes" = 7, "needed" = 1, "rooms" = 1], |world, _| has_failed(world) && stopped(world) == 7),
+        mistake!("harmonic", script: "build-count", settings: ["needed" = 1], solves "build-count"),
+        mistake!("it-beats", script: "it-beats", settings: ["mode" = "standby", "self_test" = "off"], when(is_useless)),
+        mistake!("free-spare", script: "free-spare", settings: ["mode" = "standby", "nodes" = 2, "drill" = "off"], when(is_useless)),
+        mistake!("instant", script: "build-takeover", settings: ["mode" = "standby", "nodes" = 2], |world, _| has_failed(world) && is_sound(world, M2)),
+        mistake!("no-backup", script: "break-version", settings: ["versions" = 1], solves "domino"),
+        mistake!("listed", script: "break-promotion", settings: ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
+        mistake!("any-node", script: "any-node", settings: [], when_lasting::<Redundancy>(Micros::from_s(2),
             |world| is_down(world, world.protocol().front()) && count(world, is_sound) == 3)),
     ]
 }

@@ -10,7 +10,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, Micros, NodeId};
 use kit::scene::{Chart, Column, NodeKind, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow, Wording};
-use kit::{joined, row, row_if};
+use kit::{disk_row, joined, memory_row, row_if};
 
 /// The colour of success.
 pub const GOOD: Tint = Tint(3);
@@ -113,13 +113,13 @@ pub fn facts(world: &Plant, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 /// The variables of the State tab.
 fn rows(world: &Plant, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let plant = world.protocol();
-    let number = |en, zh, value: usize| row(lang.pick(en, zh), value.to_string(), false);
+    let number = |en, zh, value: usize| memory_row(lang.pick(en, zh), value.to_string());
     match world.node(id) {
         Some(Node::Module(module)) => {
             let proved = front(world).and_then(|front| front.proved[id.index()]);
             vec![
-                row(lang.pick("version", "版本"), letter(plant.version(id)), true),
-                row(lang.pick("room", "机房"), (plant.room(id) + 1).to_string(), true),
+                disk_row(lang.pick("version", "版本"), letter(plant.version(id))),
+                disk_row(lang.pick("room", "机房"), (plant.room(id) + 1).to_string()),
                 row_if(lang.pick("priority", "优先级"), plant.is_standby.then(|| priority(id)), true),
                 number("jobs in the queue", "队列中的任务", module.queue.len()),
                 row_if(lang.pick("age of last job", "距上次任务"), proved.map(|at| front_time(world) - at), false),
@@ -131,7 +131,7 @@ fn rows(world: &Plant, id: NodeId, lang: Lang) -> Vec<ViewRow> {
             number("waiting", "等待中", front.open.len()),
         ],
         Some(Node::Workshop(queue)) => {
-            vec![row(lang.pick("queue", "队列"), joined(queue.iter().map(|id| This::name(world, *id)), ", "), false)]
+            vec![memory_row(lang.pick("queue", "队列"), joined(queue.iter().map(|id| This::name(world, *id)), ", "))]
         }
         Some(Node::Client(last)) => {
             vec![row_if(

@@ -40,26 +40,84 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let poison = |target: &u16| This::request(&Ask::Poison(*target), lang);
     let halt = |why: &Cause| say!(lang, "halt: {}", "停机：{}", cause(*why, lang));
     kit::messages! { wanted, match message {
-        Request(Some(target)) => Client Asks "Q!" "dispatch" ("poison for", "致命请求") + {version(*target)}, {poison(target)};
-        Request(None) => Client Asks "Q" "dispatch" ("request", "请求");
-        Answer(true) => Client Answers "ok" "on_message" ("served", "成功");
-        Answer(false) => Client Answers "E" "on_message" ("failed", "失败");
-        Work(Job { poison: Some(target), .. }) => Data Asks "W" "on_work" ("poison for", "致命请求") + {version(*target)}, {poison(target)};
-        Work(_) => Data Asks "W" "on_work" ("job", "任务");
-        Result(_) => Data Answers "R" "on_result" ("result", "结果");
-        Busy(_) => Data Answers "B" "on_busy" ("too busy", "太忙"), ("busy", "繁忙");
-        Advertisement { priority: 0, .. } => Vote Asks "H0" "on_advertisement" ("I resign", "我让位");
-        Advertisement { is_starting: true, .. } => Vote Asks "H" "on_advertisement" ("I am starting", "我正在启动");
-        Advertisement { priority, .. } => Periodic Asks "H" "on_advertisement" ("heartbeat", "心跳"),
-            ("heartbeat, priority {priority}", "心跳，优先级 {priority}");
-        Drill(spare, _) => Control Asks "D" "on_drill" ("drill: test M{spare}", "演练：检验 M{spare}"), ("drill for M{spare}", "演练 M{spare}");
-        Alive(_) => Control Answers "d" "credit" ("I am running", "进程在运行");
-        Stop(why @ Cause::Broken) => Control Asks "O" "halt" ("out of service", "停用"), {halt(why)};
-        Stop(why @ Cause::Room(_)) => Control Asks "T" "halt" ("power off", "断电"), {halt(why)};
-        Stop(why) => Control Asks "T" "halt" ("common failure", "共因故障"), {halt(why)};
-        Restore(Cause::Room(_)) => Control Asks "+" "come_back" ("power on", "恢复供电"), ("back to service", "恢复运行");
-        Restore(_) => Control Answers "+" "come_back" ("repaired", "已修好"), ("back to service", "恢复运行");
-        Call => Control Asks "!" "on_call" ("repair me", "报修"), ("call for repair", "报修");
+        Request(Some(target)) => {
+            kind: Client, exchange: Asks, letters: "Q!", handler: "dispatch",
+            label: ("poison for", "致命请求"), badge: version(*target),
+            description: {poison(target)},
+        }
+        Request(None) => { kind: Client, exchange: Asks, letters: "Q", handler: "dispatch", label: ("request", "请求") }
+        Answer(true) => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "on_message",
+            label: ("served", "成功"),
+        }
+        Answer(false) => {
+            kind: Client, exchange: Answers, letters: "E", handler: "on_message",
+            label: ("failed", "失败"),
+        }
+        Work(Job { poison: Some(target), .. }) => {
+            kind: Data, exchange: Asks, letters: "W", handler: "on_work",
+            label: ("poison for", "致命请求"), badge: version(*target),
+            description: {poison(target)},
+        }
+        Work(_) => { kind: Data, exchange: Asks, letters: "W", handler: "on_work", label: ("job", "任务") }
+        Result(_) => { kind: Data, exchange: Answers, letters: "R", handler: "on_result", label: ("result", "结果") }
+        Busy(_) => {
+            kind: Data, exchange: Answers, letters: "B", handler: "on_busy",
+            label: ("too busy", "太忙"),
+            description: ("busy", "繁忙"),
+        }
+        Advertisement { priority: 0, .. } => {
+            kind: Vote, exchange: Asks, letters: "H0", handler: "on_advertisement",
+            label: ("I resign", "我让位"),
+        }
+        Advertisement { is_starting: true, .. } => {
+            kind: Vote, exchange: Asks, letters: "H", handler: "on_advertisement",
+            label: ("I am starting", "我正在启动"),
+        }
+        Advertisement { priority, .. } => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_advertisement",
+            label: ("heartbeat", "心跳"),
+            description: ("heartbeat, priority {priority}", "心跳，优先级 {priority}"),
+        }
+        Drill(spare, _) => {
+            kind: Control, exchange: Asks, letters: "D", handler: "on_drill",
+            label: ("drill: test M{spare}", "演练：检验 M{spare}"),
+            description: ("drill for M{spare}", "演练 M{spare}"),
+        }
+        Alive(_) => {
+            kind: Control, exchange: Answers, letters: "d", handler: "credit",
+            label: ("I am running", "进程在运行"),
+        }
+        Stop(why @ Cause::Broken) => {
+            kind: Control, exchange: Asks, letters: "O", handler: "halt",
+            label: ("out of service", "停用"),
+            description: {halt(why)},
+        }
+        Stop(why @ Cause::Room(_)) => {
+            kind: Control, exchange: Asks, letters: "T", handler: "halt",
+            label: ("power off", "断电"),
+            description: {halt(why)},
+        }
+        Stop(why) => {
+            kind: Control, exchange: Asks, letters: "T", handler: "halt",
+            label: ("common failure", "共因故障"),
+            description: {halt(why)},
+        }
+        Restore(Cause::Room(_)) => {
+            kind: Control, exchange: Asks, letters: "+", handler: "come_back",
+            label: ("power on", "恢复供电"),
+            description: ("back to service", "恢复运行"),
+        }
+        Restore(_) => {
+            kind: Control, exchange: Answers, letters: "+", handler: "come_back",
+            label: ("repaired", "已修好"),
+            description: ("back to service", "恢复运行"),
+        }
+        Call => {
+            kind: Control, exchange: Asks, letters: "!", handler: "on_call",
+            label: ("repair me", "报修"),
+            description: ("call for repair", "报修"),
+        }
     }}
 }
 
@@ -67,25 +125,66 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 pub fn note(note: &Note, world: Option<&Plant>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Served(_) => Major ("has enough results, and serves a request", "收到足够的结果，完成一个请求");
-        Failed => Major ("tells a client that its request has failed", "告知客户端请求失败");
-        Starts => Major ("starts up in order to take over", "开始启动，准备接管"), mark Role, begins ("starts up", "正在启动") {Tint(1)};
-        TookOver => Major ("takes over as an active module", "接管服务，成为主用模块"),
-            mark Role, moment "takes over" "接管", begins ("is active", "主用") {GOOD};
-        Ignores => Major ("lets its takeover timer run out without taking over", "的接管定时器已到期，却没有接管"), mark Role;
-        Yields => Major ("steps back and becomes a spare", "退为备机"), mark Role, ends state;
-        Halted(Cause::Poison(_)) => Major ("halts on a request that triggers its bug", "因请求触发了自身的缺陷而停机"),
-            mark Role, moment "bug" "缺陷", begins ("halted by a bug", "因缺陷停机") {BAD};
-        Halted(Cause::Room(room)) => Major ("halts in the power cut of room {}", "因机房 {} 断电而停机", u32::from(*room) + 1),
-            mark Role, moment "no power" "断电", begins ("has no power", "断电") {BAD};
-        Halted(Cause::Broken) => Major ("counts as broken, and halts", "被视为损坏而停机"),
-            mark Role, moment "broken" "已停用", begins ("out of service", "已停用") {BAD};
-        Halted(Cause::Worn) => Major ("fails and needs a repair", "失效，需要维修"),
-            mark Role, moment "failed" "失效", begins ("needs a repair", "等待修复") {BAD};
-        Back => Major ("returns to service", "恢复运行"), mark Role, moment "back" "恢复", ends state;
-        Drills(id) => Minor ("begins a drill to test M{id}", "开始演练，检验 M{id}"), mark Role, moment "drill" "演练";
-        Passed(id) => Major ("records that M{id} has passed its drill", "记录 M{id} 通过演练"), mark Role, moment "passed" "通过";
-        FoundBroken(id) => Major ("gives up waiting for M{id}, and takes it out of service", "不再等待 M{id}，将它停用"), mark Role;
+        Served(_) => { rank: Major, text: ("has enough results, and serves a request", "收到足够的结果，完成一个请求") }
+        Failed => { rank: Major, text: ("tells a client that its request has failed", "告知客户端请求失败") }
+        Starts => {
+            rank: Major, text: ("starts up in order to take over", "开始启动，准备接管"),
+            timeline_mark: Role, begins_state: ("starts up", "正在启动"), tint: Tint(1),
+        }
+        TookOver => {
+            rank: Major, text: ("takes over as an active module", "接管服务，成为主用模块"),
+            timeline_mark: Role, history_label: ("takes over", "接管"), begins_state: ("is active", "主用"), tint: GOOD,
+        }
+        Ignores => {
+            rank: Major,
+            text: ("lets its takeover timer run out without taking over", "的接管定时器已到期，却没有接管"),
+            timeline_mark: Role,
+        }
+        Yields => {
+            rank: Major, text: ("steps back and becomes a spare", "退为备机"),
+            timeline_mark: Role, ends_state: true,
+        }
+        Halted(Cause::Poison(_)) => {
+            rank: Major, text: ("halts on a request that triggers its bug", "因请求触发了自身的缺陷而停机"),
+            timeline_mark: Role,
+            history_label: ("bug", "缺陷"),
+            begins_state: ("halted by a bug", "因缺陷停机"),
+            tint: BAD,
+        }
+        Halted(Cause::Room(room)) => {
+            rank: Major, text: ("halts in the power cut of room {}", "因机房 {} 断电而停机", u32::from(*room) + 1),
+            timeline_mark: Role, history_label: ("no power", "断电"), begins_state: ("has no power", "断电"), tint: BAD,
+        }
+        Halted(Cause::Broken) => {
+            rank: Major, text: ("counts as broken, and halts", "被视为损坏而停机"),
+            timeline_mark: Role,
+            history_label: ("broken", "已停用"),
+            begins_state: ("out of service", "已停用"),
+            tint: BAD,
+        }
+        Halted(Cause::Worn) => {
+            rank: Major, text: ("fails and needs a repair", "失效，需要维修"),
+            timeline_mark: Role,
+            history_label: ("failed", "失效"),
+            begins_state: ("needs a repair", "等待修复"),
+            tint: BAD,
+        }
+        Back => {
+            rank: Major, text: ("returns to service", "恢复运行"),
+            timeline_mark: Role, history_label: ("back", "恢复"), ends_state: true,
+        }
+        Drills(id) => {
+            rank: Minor, text: ("begins a drill to test M{id}", "开始演练，检验 M{id}"),
+            timeline_mark: Role, history_label: ("drill", "演练"),
+        }
+        Passed(id) => {
+            rank: Major, text: ("records that M{id} has passed its drill", "记录 M{id} 通过演练"),
+            timeline_mark: Role, history_label: ("passed", "通过"),
+        }
+        FoundBroken(id) => {
+            rank: Major, text: ("gives up waiting for M{id}, and takes it out of service", "不再等待 M{id}，将它停用"),
+            timeline_mark: Role,
+        }
     }}
 }
 

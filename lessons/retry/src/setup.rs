@@ -37,27 +37,54 @@ pub const IN_STEP: &[Setting] =
     given!["clients" = 20, "ask_every_ms" = 2_000, "in_step" = "on", "service_ms" = 10, "breaker" = "none",];
 
 broken! {
-    correct "Correct" "正确";
-    "no-key" "No idempotency key" "没有幂等键"
-        ["ask_every_ms" = 300] breaks "charged-once" in 100, shown ["clients" = 1] by 24;
-    "no-jitter" "No jitter" "没有抖动"
-        [IN_STEP;] breaks "spread" in 100, shown [] by 0;
-    "no-budget" "No retry budget" "没有重试预算"
-        [STORM;] breaks "load-bounded" in 100, shown ["clients" = 1] by 2;
-    "never-half-opens" "Breaker never half-opens" "断路器从不半开"
-        ["ask_every_ms" = 300] breaks "recovers" in 100, shown ["clients" = 1] by 4;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::NoKey => {
+        id: "no-key",
+        label: ("No idempotency key", "没有幂等键"),
+        settings: ["ask_every_ms" = 300],
+        breaks: "charged-once",
+        found_within_runs: 100,
+        example_settings: ["clients" = 1],
+        example_seed: 24,
+    }
+    Variant::NoJitter => {
+        id: "no-jitter",
+        label: ("No jitter", "没有抖动"),
+        settings: [IN_STEP;],
+        breaks: "spread",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::NoBudget => {
+        id: "no-budget",
+        label: ("No retry budget", "没有重试预算"),
+        settings: [STORM;],
+        breaks: "load-bounded",
+        found_within_runs: 100,
+        example_settings: ["clients" = 1],
+        example_seed: 2,
+    }
+    Variant::NeverHalfOpens => {
+        id: "never-half-opens",
+        label: ("Breaker never half-opens", "断路器从不半开"),
+        settings: ["ask_every_ms" = 300],
+        breaks: "recovers",
+        found_within_runs: 100,
+        example_settings: ["clients" = 1],
+        example_seed: 4,
+    }
 }
 
 built! {
     // As in `IN_STEP`: this reveals the effect of many clients acting at once.
-    "again" in [
+    rule "again", search_settings: [
         "clients" = 20, "ask_every_ms" = 2000, "in_step" = "on", "service_ms" = 10, "breaker" = "none"
     ] {
-        Needed "key" Variant::NoKey;
-        Wrong "fresh" Variant::KeyForEachAttempt;
-        Needed "random" Variant::NoJitter;
-        Idle "answered" Variant::AnswerChecked;
-        Needed "budget" Variant::NoBudget;
+        line "key" => { role: Needed, if_left_out: Variant::NoKey }
+        line "fresh" => { role: Wrong, if_included: Variant::KeyForEachAttempt }
+        line "random" => { role: Needed, if_left_out: Variant::NoJitter }
+        line "answered" => { role: Idle, if_included: Variant::AnswerChecked }
+        line "budget" => { role: Needed, if_left_out: Variant::NoBudget }
     }
 }
 
@@ -82,7 +109,7 @@ impl Lesson for RetryLesson {
         let count = |key| chosen.count(key);
         let ms = |key| chosen.ms(key);
         let after_s = count("retry_after_s").into();
-        let mut variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         if params.is_first_edition(&PARAMS) {
             variants = variants.and(crate::protocol::FIRST_EDITION);
         }

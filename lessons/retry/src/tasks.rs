@@ -19,31 +19,31 @@ const REQUESTS_MIN: u64 = 100;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Retry>> {
     vec![
-        task!("recognised", ["variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
+        task!("recognised", settings: ["variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
             milestone !it.unreported.is_empty()
                 => ("a payment is charged, but its client has no reply yet", "一笔付款已扣款，但客户端还没有收到回复");
             it.was_recognised => ("the service gets it again, and recognises it", "服务再次收到这笔付款，并认出它");
         }),
-        task!("failed-but-charged", ["variant" = "none", "clients" = 1, "ask_every_ms" = 0, "backup" = "off"], |_, _, it: Charges| {
+        task!("failed-but-charged", settings: ["variant" = "none", "clients" = 1, "ask_every_ms" = 0, "backup" = "off"], |_, _, it: Charges| {
             milestone !it.unreported.is_empty()
                 => ("a payment is charged, but its client has no reply yet", "一笔付款已扣款，但客户端还没有收到回复");
             it.was_reported_failed => ("the client reports it as failed", "客户端把这笔付款报告为失败");
         }),
-        task!("charged-twice", ["variant" = "no-key", "clients" = 1, "ask_every_ms" = 0], breaks "charged-once"),
-        task!("stampede", [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
-        task!("storm", [STORM; "variant" = "no-budget"], |world, step, it: Recovery| {
+        task!("charged-twice", settings: ["variant" = "no-key", "clients" = 1, "ask_every_ms" = 0], breaks "charged-once"),
+        task!("stampede", settings: [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
+        task!("storm", settings: [STORM; "variant" = "no-budget"], |world, step, it: Recovery| {
             it.storm_since.is_some() => ("a fault was caused, and all is repaired", "制造过故障，且已全部修复");
             goodput_percent(world) < 50
                 => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %", goodput_percent(world));
             waits OUTLIVED, since it.storm_since => ("both last", "两者持续成立");
             is_answer(step) => ("then one more request ends", "此后又有一个请求结束");
         }),
-        task!("shut-out", ["variant" = "never-half-opens", "clients" = 1, "ask_every_ms" = 0], |world, step, it: Recovery| {
+        task!("shut-out", settings: ["variant" = "never-half-opens", "clients" = 1, "ask_every_ms" = 0], |world, step, it: Recovery| {
             waits OUTLIVED, since it.running_since => ("the service runs without a break", "服务连续运行");
             milestone first_client(world).is_some_and(is_open) => ("the client's breaker is open", "客户端的断路器断开");
             is_refusal(step) => ("then the breaker stops a request", "此后断路器拦下一个请求");
         }),
-        task!("build-again", ["rule" = "again", "variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
+        task!("build-again", settings: ["rule" = "again", "variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
             it.was_reported_paid => ("a payment is charged, and its client is told", "付款已扣款，客户端也得到了答复");
         }),
     ]
@@ -52,11 +52,11 @@ pub fn tasks() -> Vec<Task<Retry>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Retry>> {
     vec![
-        mistake!("timeout-means-failed", "recognised", [], when_remembered(timed_out_but_charged)),
-        mistake!("wrong-formula", "wrong-formula",
-            ["ask_every_ms" = 200, "budget" = "none", "breaker" = "none", "backup" = "off", "cache" = "off"], when(most_succeed)),
-        mistake!("backoff-is-enough", "stampede", [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
-        mistake!("retries-only-help", "storm", [STORM; "variant" = "no-budget"], solves "storm"),
+        mistake!("timeout-means-failed", script: "recognised", settings: [], when_remembered(timed_out_but_charged)),
+        mistake!("wrong-formula", script: "wrong-formula",
+            settings: ["ask_every_ms" = 200, "budget" = "none", "breaker" = "none", "backup" = "off", "cache" = "off"], when(most_succeed)),
+        mistake!("backoff-is-enough", script: "stampede", settings: [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
+        mistake!("retries-only-help", script: "storm", settings: [STORM; "variant" = "no-budget"], solves "storm"),
     ]
 }
 

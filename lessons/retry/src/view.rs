@@ -18,7 +18,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{self, Chart, NodeKind, Point, STAGE, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Place, ReadSpans, Sampling, ViewRow};
-use kit::{joined, row};
+use kit::{disk_row, joined, memory_row};
 
 /// The colours of the stage, each with a meaning.
 pub mod tints {
@@ -218,8 +218,8 @@ fn breaker_words(client: &Client, lang: Lang) -> (&'static str, &'static str) {
 }
 
 fn service_rows(disk: &Disk, service: Option<&Service>, lang: Lang) -> Vec<ViewRow> {
-    let stored = |en, zh, count: u64| row(lang.pick(en, zh), count.to_string(), true);
-    let counted = |en, zh, count: u64| row(lang.pick(en, zh), count.to_string(), false);
+    let stored = |en, zh, count: u64| disk_row(lang.pick(en, zh), count.to_string());
+    let counted = |en, zh, count: u64| memory_row(lang.pick(en, zh), count.to_string());
     let mut rows = vec![
         stored("charges", "扣款次数", disk.charges),
         stored("charged amount", "扣款总额", disk.charged),
@@ -229,7 +229,7 @@ fn service_rows(disk: &Disk, service: Option<&Service>, lang: Lang) -> Vec<ViewR
         let busy = service.workers.iter().flatten().count();
         let busy = format!("{busy}/{}", service.workers.len());
         rows.extend([
-            row(lang.pick("workers busy", "忙碌的工作线程"), busy, false),
+            memory_row(lang.pick("workers busy", "忙碌的工作线程"), busy),
             counted("queue", "队列", service.queue.len() as u64),
             counted("calls finished", "处理完的调用", service.finished),
             counted("duplicates", "重复的调用", service.duplicates),
@@ -247,7 +247,7 @@ fn backup_rows(disk: &Disk, lang: Lang) -> Vec<ViewRow> {
         more => format!(" +{more}"),
     };
     let kept = joined(kept, ", ") + &more;
-    vec![row(lang.pick("keeps", "保存的付款"), kept, true)]
+    vec![disk_row(lang.pick("keeps", "保存的付款"), kept)]
 }
 
 fn operator_rows(world: &World<Retry>, disk: &Disk, lang: Lang) -> Vec<ViewRow> {
@@ -258,8 +258,8 @@ fn operator_rows(world: &World<Retry>, disk: &Disk, lang: Lang) -> Vec<ViewRow> 
     let latest = disk.log.iter().rev().take(3).map(entry);
     let count = disk.log.len().to_string();
     let mut rows = vec![
-        row(lang.pick("log entries", "日志条目"), count, true),
-        row(lang.pick("latest", "最新条目"), joined(latest, ", "), true),
+        disk_row(lang.pick("log entries", "日志条目"), count),
+        disk_row(lang.pick("latest", "最新条目"), joined(latest, ", ")),
     ];
     rows.extend(measured::rows(world, lang));
     rows
@@ -283,10 +283,10 @@ fn client_rows(client: &Client, disk: &Disk, lang: Lang) -> Vec<ViewRow> {
     let rate = rate.map_or_else(String::new, |(calls, percent)| format!(" ({percent} % / {calls})"));
     let breaker = breaker_words(client, lang).1.to_owned() + &rate;
     let price = joined(client.price.map(|price| price.to_string()), "");
-    let in_memory = |en, zh, value| row(lang.pick(en, zh), value, false);
+    let in_memory = |en, zh, value| memory_row(lang.pick(en, zh), value);
     let sequence = disk.sequence.to_string();
     vec![
-        row(lang.pick("sequence", "请求序号"), sequence, true),
+        disk_row(lang.pick("sequence", "请求序号"), sequence),
         in_memory("under way", "进行中", under_way),
         in_memory("retry budget", "重试预算", budget),
         in_memory("breaker", "断路器", breaker),

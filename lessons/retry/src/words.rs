@@ -16,19 +16,61 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     let full = || described(message, lang);
     kit::messages! { wanted, match message {
-        Message::Call(call) if call.attempt <= 1 => Client Asks "1" "on_call" {call_label(call, lang)}, {full()};
-        Message::Call(call) if call.attempt == 2 => Client Asks "2" "on_call" {call_label(call, lang)}, {full()};
-        Message::Call(call) if call.attempt == 3 => Client Asks "3" "on_call" {call_label(call, lang)}, {full()};
-        Message::Call(call) if call.attempt == 4 => Client Asks "4" "on_call" {call_label(call, lang)}, {full()};
-        Message::Call(call) => Client Asks "5+" "on_call" {call_label(call, lang)}, {full()};
-        Message::Answer { answer: Answer::Paid { receipt }, .. } => Client Answers "ok" "client::on_answer"
-            ("paid · receipt {receipt}", "已扣款 · 收据 {receipt}"), {full()};
-        Message::Answer { answer: Answer::Price { price }, .. } => Client Answers "p" "client::on_answer"
-            ("price {price}", "价格 {price}"), {full()};
-        Message::Answer { answer: Answer::Queued, .. } => Data Answers "Q" "client::on_answer" ("accepted", "已受理"), {full()};
-        Message::Answer { answer: Answer::Busy { .. }, .. } => Client Answers "no" "client::on_answer" ("too busy", "太忙"), {full()};
-        Message::Report { .. } => Control Asks "!" "on_report" ("failure report", "上报故障"), {full()};
-        Message::Recorded { .. } => Control Answers "ok" "client::on_client_message" ("logged", "已记录"), {full()};
+        Message::Call(call) if call.attempt <= 1 => {
+            kind: Client, exchange: Asks, letters: "1", handler: "on_call",
+            label: {call_label(call, lang)},
+            description: {full()},
+        }
+        Message::Call(call) if call.attempt == 2 => {
+            kind: Client, exchange: Asks, letters: "2", handler: "on_call",
+            label: {call_label(call, lang)},
+            description: {full()},
+        }
+        Message::Call(call) if call.attempt == 3 => {
+            kind: Client, exchange: Asks, letters: "3", handler: "on_call",
+            label: {call_label(call, lang)},
+            description: {full()},
+        }
+        Message::Call(call) if call.attempt == 4 => {
+            kind: Client, exchange: Asks, letters: "4", handler: "on_call",
+            label: {call_label(call, lang)},
+            description: {full()},
+        }
+        Message::Call(call) => {
+            kind: Client, exchange: Asks, letters: "5+", handler: "on_call",
+            label: {call_label(call, lang)},
+            description: {full()},
+        }
+        Message::Answer { answer: Answer::Paid { receipt }, .. } => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "client::on_answer",
+            label: ("paid · receipt {receipt}", "已扣款 · 收据 {receipt}"),
+            description: {full()},
+        }
+        Message::Answer { answer: Answer::Price { price }, .. } => {
+            kind: Client, exchange: Answers, letters: "p", handler: "client::on_answer",
+            label: ("price {price}", "价格 {price}"),
+            description: {full()},
+        }
+        Message::Answer { answer: Answer::Queued, .. } => {
+            kind: Data, exchange: Answers, letters: "Q", handler: "client::on_answer",
+            label: ("accepted", "已受理"),
+            description: {full()},
+        }
+        Message::Answer { answer: Answer::Busy { .. }, .. } => {
+            kind: Client, exchange: Answers, letters: "no", handler: "client::on_answer",
+            label: ("too busy", "太忙"),
+            description: {full()},
+        }
+        Message::Report { .. } => {
+            kind: Control, exchange: Asks, letters: "!", handler: "on_report",
+            label: ("failure report", "上报故障"),
+            description: {full()},
+        }
+        Message::Recorded { .. } => {
+            kind: Control, exchange: Answers, letters: "ok", handler: "client::on_client_message",
+            label: ("logged", "已记录"),
+            description: {full()},
+        }
     }}
 }
 
@@ -56,45 +98,112 @@ pub fn note(note: &Note, world: Option<&World<Retry>>, lang: Lang) -> NoteRow {
         say!(lang, "request {n} of {whose}", "{whose} 的请求 {n}")
     };
     kit::notes! { world, lang, match note {
-        Note::TimedOut { sequence: n, attempt } => Minor
-            ("times out waiting for a reply to attempt {attempt} of request {n}", "等待请求 {n} 第 {attempt} 次尝试的回复时超时"),
-            repeated ("times out # times waiting for a reply", "等待回复时超时了 # 次"),
-            moment "timeout" "超时";
-        Note::WillRetry { sequence: n, attempt, wait } => Minor
-            ("plans attempt {attempt} of request {n} after a wait of {} ms", "准备在 {} 毫秒后对请求 {n} 作第 {attempt} 次尝试", wait.as_ms()),
-            repeated ("plans another attempt # times", "先后 # 次准备重试");
-        Note::StoppedTrying { sequence: n, why: Why::Attempts } => Minor
-            ("has no attempts left for request {n}, and stops calling the service for it", "用完了请求 {n} 的尝试次数，不再为它调用服务");
-        Note::StoppedTrying { sequence: n, why: Why::Budget } => Minor
-            ("has spent its retry budget, and does not retry request {n}", "用完了重试预算，不再重试请求 {n}");
-        Note::StoppedTrying { sequence: n, why: Why::Breaker } => Minor
-            ("is stopped by its circuit breaker from sending request {n} to the service", "被自己的断路器拦住，不向服务发送请求 {n}");
-        Note::StoppedTrying { sequence: n, why: Why::Deadline } => Minor
-            ("has no time left to retry request {n} before its deadline", "来不及在截止时间之前重试请求 {n}");
-        Note::ReportedFailure { sequence: n, .. } => Detail ("reports request {n} as failed", "报告请求 {n} 失败");
-        Note::TurnedAway { sequence: n } => Detail ("gets the reply “too busy” to request {n}", "收到对请求 {n} 的回复“太忙”");
-        Note::Hedged { sequence: n } => Minor ("sends another copy of request {n} while it still waits", "一边等待，一边再发出一份请求 {n}");
-        Note::AskedBackup { sequence: n } => Minor ("asks the backup to store request {n}", "请备用节点暂存请求 {n}");
-        Note::UsedCache { sequence: n } => Minor ("answers request {n} with the last price that it knows", "用上次的价格答复请求 {n}");
-        Note::Charged { id, amount } => Major ("charges {amount} for {}", "为 {} 扣款 {amount}", of(id)),
-            mark Commit, moment "charged" "扣款";
-        Note::KnownKey { id } => Major ("recognises {} by its key, and does not charge again", "凭幂等键认出 {}，不再扣款", of(id)),
-            moment "key known" "认出了键";
-        Note::Shed { id } => Minor ("has no room in its queue, and turns away {}", "队列已满，拒绝 {}", of(id));
-        Note::Kept { id } => Major ("stores {}, to pass it on to the service later", "暂存 {}，准备稍后转交给服务", of(id)),
-            moment "stored" "已暂存";
-        Note::Settled { id } => Minor ("learns that the service has charged {}", "得知服务已为 {} 扣款", of(id));
-        Note::Logged { id } => Detail ("records the report on {}", "记下关于 {} 的上报", of(id));
-        Note::BreakerOpened => Major ("opens its circuit breaker, and stops calling the service", "断开断路器，停止调用服务"),
-            mark Role, moment "breaker opens" "断路器断开", begins ("breaker open", "断路器断开") {tints::REFUSED};
-        Note::BreakerHalfOpened => Minor ("half-opens its circuit breaker to test the service", "让断路器半开，试探服务"),
-            mark Role, moment "test" "试探", begins ("breaker half-open", "断路器半开") {tints::RETRY};
-        Note::BreakerClosed => Major ("closes its circuit breaker, and lets calls through again", "闭合断路器，恢复正常调用"),
-            mark Role, moment "breaker closes" "断路器闭合", ends state;
-        Note::Alerted => Minor ("alerts the operator", "向运维人员告警"), mark Role, begins ("alert raised", "告警中") {tints::REFUSED};
-        Note::AllClear => Detail ("ends its alert", "解除告警"), ends state;
-        Note::NotAClient => Detail ("is not a client, and ignores the request", "不是客户端，不理会这个请求");
-        Note::TooMany => Minor ("has too many requests under way, and refuses a new one", "进行中的请求过多，拒绝新的请求");
+        Note::TimedOut { sequence: n, attempt } => {
+            rank: Minor,
+            text: (
+                "times out waiting for a reply to attempt {attempt} of request {n}",
+                "等待请求 {n} 第 {attempt} 次尝试的回复时超时",
+            ),
+            text_if_repeated: ("times out # times waiting for a reply", "等待回复时超时了 # 次"),
+            history_label: ("timeout", "超时"),
+        }
+        Note::WillRetry { sequence: n, attempt, wait } => {
+            rank: Minor,
+            text: (
+                "plans attempt {attempt} of request {n} after a wait of {} ms",
+                "准备在 {} 毫秒后对请求 {n} 作第 {attempt} 次尝试",
+                wait.as_ms(),
+            ),
+            text_if_repeated: ("plans another attempt # times", "先后 # 次准备重试"),
+        }
+        Note::StoppedTrying { sequence: n, why: Why::Attempts } => {
+            rank: Minor,
+            text: (
+                "has no attempts left for request {n}, and stops calling the service for it",
+                "用完了请求 {n} 的尝试次数，不再为它调用服务",
+            ),
+        }
+        Note::StoppedTrying { sequence: n, why: Why::Budget } => {
+            rank: Minor,
+            text: ("has spent its retry budget, and does not retry request {n}", "用完了重试预算，不再重试请求 {n}"),
+        }
+        Note::StoppedTrying { sequence: n, why: Why::Breaker } => {
+            rank: Minor,
+            text: (
+                "is stopped by its circuit breaker from sending request {n} to the service",
+                "被自己的断路器拦住，不向服务发送请求 {n}",
+            ),
+        }
+        Note::StoppedTrying { sequence: n, why: Why::Deadline } => {
+            rank: Minor,
+            text: ("has no time left to retry request {n} before its deadline", "来不及在截止时间之前重试请求 {n}"),
+        }
+        Note::ReportedFailure { sequence: n, .. } => {
+            rank: Detail, text: ("reports request {n} as failed", "报告请求 {n} 失败"),
+        }
+        Note::TurnedAway { sequence: n } => {
+            rank: Detail, text: ("gets the reply “too busy” to request {n}", "收到对请求 {n} 的回复“太忙”"),
+        }
+        Note::Hedged { sequence: n } => {
+            rank: Minor,
+            text: ("sends another copy of request {n} while it still waits", "一边等待，一边再发出一份请求 {n}"),
+        }
+        Note::AskedBackup { sequence: n } => {
+            rank: Minor, text: ("asks the backup to store request {n}", "请备用节点暂存请求 {n}"),
+        }
+        Note::UsedCache { sequence: n } => {
+            rank: Minor, text: ("answers request {n} with the last price that it knows", "用上次的价格答复请求 {n}"),
+        }
+        Note::Charged { id, amount } => {
+            rank: Major, text: ("charges {amount} for {}", "为 {} 扣款 {amount}", of(id)),
+            timeline_mark: Commit, history_label: ("charged", "扣款"),
+        }
+        Note::KnownKey { id } => {
+            rank: Major,
+            text: ("recognises {} by its key, and does not charge again", "凭幂等键认出 {}，不再扣款", of(id)),
+            history_label: ("key known", "认出了键"),
+        }
+        Note::Shed { id } => {
+            rank: Minor, text: ("has no room in its queue, and turns away {}", "队列已满，拒绝 {}", of(id)),
+        }
+        Note::Kept { id } => {
+            rank: Major, text: ("stores {}, to pass it on to the service later", "暂存 {}，准备稍后转交给服务", of(id)),
+            history_label: ("stored", "已暂存"),
+        }
+        Note::Settled { id } => {
+            rank: Minor, text: ("learns that the service has charged {}", "得知服务已为 {} 扣款", of(id)),
+        }
+        Note::Logged { id } => { rank: Detail, text: ("records the report on {}", "记下关于 {} 的上报", of(id)) }
+        Note::BreakerOpened => {
+            rank: Major, text: ("opens its circuit breaker, and stops calling the service", "断开断路器，停止调用服务"),
+            timeline_mark: Role,
+            history_label: ("breaker opens", "断路器断开"),
+            begins_state: ("breaker open", "断路器断开"),
+            tint: tints::REFUSED,
+        }
+        Note::BreakerHalfOpened => {
+            rank: Minor, text: ("half-opens its circuit breaker to test the service", "让断路器半开，试探服务"),
+            timeline_mark: Role,
+            history_label: ("test", "试探"),
+            begins_state: ("breaker half-open", "断路器半开"),
+            tint: tints::RETRY,
+        }
+        Note::BreakerClosed => {
+            rank: Major, text: ("closes its circuit breaker, and lets calls through again", "闭合断路器，恢复正常调用"),
+            timeline_mark: Role, history_label: ("breaker closes", "断路器闭合"), ends_state: true,
+        }
+        Note::Alerted => {
+            rank: Minor, text: ("alerts the operator", "向运维人员告警"),
+            timeline_mark: Role, begins_state: ("alert raised", "告警中"), tint: tints::REFUSED,
+        }
+        Note::AllClear => { rank: Detail, text: ("ends its alert", "解除告警"), ends_state: true }
+        Note::NotAClient => {
+            rank: Detail, text: ("is not a client, and ignores the request", "不是客户端，不理会这个请求"),
+        }
+        Note::TooMany => {
+            rank: Minor,
+            text: ("has too many requests under way, and refuses a new one", "进行中的请求过多，拒绝新的请求"),
+        }
     }}
 }
 

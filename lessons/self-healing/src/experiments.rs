@@ -16,35 +16,57 @@ const TINTS: [Tint; 3] = [Tint(5), Tint(1), Tint(3)];
 
 #[rustfmt::skip]
 static SPELL: [Param; 2] = [
-    param!("threshold", 1..=10, 3, "Failure threshold k", "失败阈值 k", "Missed probes in a row before a kill.", "终止之前连续失败的探测次数。"),
-    param!("period_ms", 1000..=30000 "ms", 10000, "Probe period P", "探测周期 P", "The time between two probes.", "两次探测的间隔。"),
+    param!("threshold", 1..=10, default: 3,
+        label: ("Failure threshold k", "失败阈值 k"),
+        help: ("Missed probes in a row before a kill.", "终止之前连续失败的探测次数。")),
+    param!("period_ms", 1000..=30000 "ms", default: 10000,
+        label: ("Probe period P", "探测周期 P"),
+        help: ("The time between two probes.", "两次探测的间隔。")),
 ];
 #[rustfmt::skip]
 static LOSS: [Param; 1] = [
-    param!("threshold", 1..=3, 3, "Failure threshold k", "失败阈值 k", "Missed probes in a row before a kill.", "终止之前连续失败的探测次数。"),
+    param!("threshold", 1..=3, default: 3,
+        label: ("Failure threshold k", "失败阈值 k"),
+        help: ("Missed probes in a row before a kill.", "终止之前连续失败的探测次数。")),
 ];
 #[rustfmt::skip]
 static BACKOFF: [Param; 2] = [
-    param!("base_ms", 100..=10000 "ms", 1000, "First pause b", "初始退避 b", "Each further failure doubles it.", "每多失败一次就加倍。"),
-    param!("cap_ms", 1000..=300000 "ms", 30000, "Longest pause", "退避上限", "Doubling stops here.", "加倍到此为止。"),
+    param!("base_ms", 100..=10000 "ms", default: 1000,
+        label: ("First pause b", "初始退避 b"),
+        help: ("Each further failure doubles it.", "每多失败一次就加倍。")),
+    param!("cap_ms", 1000..=300000 "ms", default: 30000,
+        label: ("Longest pause", "退避上限"),
+        help: ("Doubling stops here.", "加倍到此为止。")),
 ];
 #[rustfmt::skip]
 static RUN: [Param; 1] = [
-    param!("run_s", 1..=60 "s", 10, "Running time r", "运行时长 r", "The time from each start to the next crash.", "每次从启动到崩溃的时间。"),
+    param!("run_s", 1..=60 "s", default: 10,
+        label: ("Running time r", "运行时长 r"),
+        help: ("The time from each start to the next crash.", "每次从启动到崩溃的时间。")),
 ];
 #[rustfmt::skip]
 static WINDOW: [Param; 1] = [
-    param!("max_t_s", 1..=60 "s", 5, "Restart window T", "重启窗口 T", "One restart is allowed within it.", "窗口内允许重启一次。"),
+    param!("max_t_s", 1..=60 "s", default: 5,
+        label: ("Restart window T", "重启窗口 T"),
+        help: ("One restart is allowed within it.", "窗口内允许重启一次。")),
 ];
 #[rustfmt::skip]
 static HERD: [Param; 3] = [
-    param!("startup_ms", 2000..=60000 "ms", 4900, "Startup deadline F", "启动期限 F", "A slower start is killed.", "启动超过期限即被终止。"),
-    param!("work_ms", 10..=1500 "ms", 500, "Work per start w", "每次查询耗时 w", "The duration of one database job.", "数据库处理一次查询的时间。"),
-    param!("lanes", 1..=4, 1, "Concurrent jobs c", "数据库并发数 c", "Further jobs wait in a queue.", "其余查询排队等待。"),
+    param!("startup_ms", 2000..=60000 "ms", default: 4900,
+        label: ("Startup deadline F", "启动期限 F"),
+        help: ("A slower start is killed.", "启动超过期限即被终止。")),
+    param!("work_ms", 10..=1500 "ms", default: 500,
+        label: ("Work per start w", "每次查询耗时 w"),
+        help: ("The duration of one database job.", "数据库处理一次查询的时间。")),
+    param!("lanes", 1..=4, default: 1,
+        label: ("Concurrent jobs c", "数据库并发数 c"),
+        help: ("Further jobs wait in a queue.", "其余查询排队等待。")),
 ];
 #[rustfmt::skip]
 static LEVELS: [Param; 1] = [
-    param!("levels", 1..=3, 2, "Levels d", "层数 d", "The number of supervisors above the worker.", "工作进程之上的监督者个数。"),
+    param!("levels", 1..=3, default: 2,
+        label: ("Levels d", "层数 d"),
+        help: ("The number of supervisors above the worker.", "工作进程之上的监督者个数。")),
 ];
 
 const fn right(series: usize, en: &'static str, zh: &'static str, value: Formula) -> Theory {

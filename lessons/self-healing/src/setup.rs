@@ -17,83 +17,157 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "never-gives-up" "Never gives up" "永不放弃"
-        [] breaks "escalates" in 20, shown [] by 0;
-    "dependency-in-liveness" "Liveness checks the database" "存活检查依赖数据库"
-        ["mode" = "probes"] breaks "kills-only-hung" in 50, shown [] by 0;
-    "no-backoff" "Restarts without backoff" "重启不退避"
-        ["mode" = "probes"] breaks "restart-rate" in 20, shown ["workers" = 1] by 0;
-    "no-startup-probe" "No startup probe" "没有启动探针"
-        ["mode" = "probes"] breaks "spares-starting" in 20, shown ["workers" = 1, "work_ms" = 4000] by 0;
-    "stale-write" "The store accepts any plan" "存储接受任何计划"
-        ["mode" = "reconcile"] breaks "no-older-version" in 50, shown [] by 0;
-    "older-version" "Hosts forget the plan version" "主机忘记计划版本"
-        ["mode" = "reconcile"] breaks "one-instance" in 50, shown [] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::NeverGivesUp => {
+        id: "never-gives-up",
+        label: ("Never gives up", "永不放弃"),
+        breaks: "escalates",
+        found_within_runs: 20,
+        example_seed: 0,
+    }
+    Variant::DependencyInLiveness => {
+        id: "dependency-in-liveness",
+        label: ("Liveness checks the database", "存活检查依赖数据库"),
+        settings: ["mode" = "probes"],
+        breaks: "kills-only-hung",
+        found_within_runs: 50,
+        example_seed: 0,
+    }
+    Variant::NoBackoff => {
+        id: "no-backoff",
+        label: ("Restarts without backoff", "重启不退避"),
+        settings: ["mode" = "probes"],
+        breaks: "restart-rate",
+        found_within_runs: 20,
+        example_settings: ["workers" = 1],
+        example_seed: 0,
+    }
+    Variant::NoStartupProbe => {
+        id: "no-startup-probe",
+        label: ("No startup probe", "没有启动探针"),
+        settings: ["mode" = "probes"],
+        breaks: "spares-starting",
+        found_within_runs: 20,
+        example_settings: ["workers" = 1, "work_ms" = 4000],
+        example_seed: 0,
+    }
+    Variant::StaleWrite => {
+        id: "stale-write",
+        label: ("The store accepts any plan", "存储接受任何计划"),
+        settings: ["mode" = "reconcile"],
+        breaks: "no-older-version",
+        found_within_runs: 50,
+        example_seed: 0,
+    }
+    Variant::OlderVersion => {
+        id: "older-version",
+        label: ("Hosts forget the plan version", "主机忘记计划版本"),
+        settings: ["mode" = "reconcile"],
+        breaks: "one-instance",
+        found_within_runs: 50,
+        example_seed: 0,
+    }
 }
 
 built! {
-    "restart" in ["workers" = 2] {
-        Wrong "database" Variant::DependencyInLiveness;
-        Needed "backoff" Variant::NoBackoff;
-        Wrong "reset" Variant::ResetsAtReady;
-        Idle "unready" Variant::KillsOnlyUnready;
-        Needed "startup" Variant::NoStartupProbe;
+    rule "restart", search_settings: ["workers" = 2] {
+        line "database" => { role: Wrong, if_included: Variant::DependencyInLiveness }
+        line "backoff" => { role: Needed, if_left_out: Variant::NoBackoff }
+        line "reset" => { role: Wrong, if_included: Variant::ResetsAtReady }
+        line "unready" => { role: Idle, if_included: Variant::KillsOnlyUnready }
+        line "startup" => { role: Needed, if_left_out: Variant::NoStartupProbe }
     }
-    "plan" in ["resync_ms" = 800] {
-        Needed "base" Variant::StaleWrite;
-        Idle "generation" Variant::ChecksGeneration;
-        Needed "wait" Variant::MovesAtOnce;
-        Wrong "silence" Variant::TrustsSilence;
-        Needed "seen" Variant::OlderVersion;
+    rule "plan", search_settings: ["resync_ms" = 800] {
+        line "base" => { role: Needed, if_left_out: Variant::StaleWrite }
+        line "generation" => { role: Idle, if_included: Variant::ChecksGeneration }
+        line "wait" => { role: Needed, if_left_out: Variant::MovesAtOnce }
+        line "silence" => { role: Wrong, if_included: Variant::TrustsSilence }
+        line "seen" => { role: Needed, if_left_out: Variant::OlderVersion }
     }
 }
 
 #[rustfmt::skip]
 pub static PARAMS: [Param; 23] = [
-    param!("mode", among [
-        "supervisor" "Supervisors" "监督树",
-        "probes" "Probes and restarts" "探针与重启",
-        "reconcile" "Reconciliation" "调谐",
-    ], "supervisor", "Design", "方案", "The mechanism that repairs failures.", "修复故障的机制。"),
-    param!("variant", variants VARIANTS, "Breaks one rule, to show its purpose.", "破坏一条规则，看看它的作用。"),
-    param!("latency_ms", 1..=100 "ms", 50, "Message delay, mean", "消息平均延迟",
-        "Delays vary by half of this either way.", "实际延迟上下浮动一半。"),
-    param!("strategy", among [
-        "one_for_one" "one_for_one" "one_for_one",
-        "rest_for_one" "rest_for_one" "rest_for_one",
-        "one_for_all" "one_for_all" "one_for_all",
-    ], "one_for_one", "Strategy", "重启策略",
-        "Restarts the failed worker, the later workers too, or all workers.", "只重启出错的进程、连同其后的进程，或者全部重启。"),
-    param!("max_r", 0..=20, 1, "Restarts allowed", "允许的重启次数",
-        "One more exit within the window makes a supervisor give up.", "窗口内再多一次退出，监督者就放弃。"),
-    param!("max_t_s", 1..=60 "s", 5, "Restart window", "重启窗口", "Older restarts do not count.", "更早的重启不计入。"),
-    param!("let_it_crash", flag, 0, "Let it crash", "任其崩溃", "W2 exits when its call is refused.", "调用被拒绝时，W2 退出。"),
-    param!("workers", 1..=30, 4, "Workers", "工作进程数", "They share one database.", "它们共用一个数据库。"),
-    param!("period_ms", 200..=10000 "ms", 1000, "Probe period", "探测周期",
-        "The value used is always longer than the timeout.", "实际取值总是大于超时。"),
-    param!("timeout_ms", 50..=5000 "ms", 500, "Probe timeout", "探测超时",
-        "The value used is at least four message delays.", "实际取值至少为消息延迟的四倍。"),
-    param!("threshold", 1..=10, 3, "Failure threshold", "失败阈值",
-        "A worker is killed after this many missed probes in a row.", "连续这么多次探测失败后，进程被终止。"),
-    param!("base_ms", 0..=10000 "ms", 1000, "First pause", "初始退避",
-        "Each further failure doubles it. Zero turns backoff off.", "每多失败一次就加倍。零表示不退避。"),
-    param!("cap_ms", 1000..=300000 "ms", 30000, "Longest pause", "退避上限", "Doubling stops here.", "加倍到此为止。"),
-    param!("reset_s", 1..=600 "s", 60, "Backoff reset", "退避重置",
-        "Running for this long clears a worker's failures.", "进程运行这么久后，失败次数清零。"),
-    param!("jitter", flag, 1, "Jitter", "随机抖动", "Shortens each pause at random, by up to half.", "随机缩短每次退避，至多一半。"),
-    param!("max_starting", 0..=30, 9, "Concurrent starts", "同时启动数", "Zero means no limit.", "零表示不限。"),
-    param!("startup_ms", 1000..=60000 "ms", 4900, "Startup deadline", "启动期限",
-        "A worker that takes longer to start is killed.", "启动超过这个时间的进程会被终止。"),
-    param!("work_ms", 10..=10000 "ms", 500, "Database work per start", "每次启动的查询耗时",
-        "The value used is always below the startup deadline.", "实际取值总是小于启动期限。"),
-    param!("lanes", 1..=4, 1, "Concurrent database jobs", "数据库并发数", "Further jobs wait in a queue.", "其余查询排队等待。"),
-    param!("resync_ms", 200..=5000 "ms", 500, "Resync period", "重新同步周期",
-        "The store repeats its state this often.", "存储每隔这么久重发一次状态。"),
-    param!("force", flag, 0, "Replace silent hosts", "替换失联主机",
-        "Their replicas move, and may then run twice.", "迁走其上的副本，副本可能因此运行两份。"),
-    param!("grace_s", 1..=60 "s", 3, "Silence allowed", "失联宽限期",
-        "The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。"),
+    param!("mode",
+        among [
+            "supervisor" => ("Supervisors", "监督树"),
+            "probes" => ("Probes and restarts", "探针与重启"),
+            "reconcile" => ("Reconciliation", "调谐"),
+        ],
+        default: "supervisor",
+        label: ("Design", "方案"),
+        help: ("The mechanism that repairs failures.", "修复故障的机制。")),
+    param!("variant", variants VARIANTS,
+        help: ("Breaks one rule, to show its purpose.", "破坏一条规则，看看它的作用。")),
+    param!("latency_ms", 1..=100 "ms", default: 50,
+        label: ("Message delay, mean", "消息平均延迟"),
+        help: ("Delays vary by half of this either way.", "实际延迟上下浮动一半。")),
+    param!("strategy",
+        among [
+            "one_for_one" => ("one_for_one", "one_for_one"),
+            "rest_for_one" => ("rest_for_one", "rest_for_one"),
+            "one_for_all" => ("one_for_all", "one_for_all"),
+        ],
+        default: "one_for_one",
+        label: ("Strategy", "重启策略"),
+        help: (
+            "Restarts the failed worker, the later workers too, or all workers.",
+            "只重启出错的进程、连同其后的进程，或者全部重启。",
+        )),
+    param!("max_r", 0..=20, default: 1,
+        label: ("Restarts allowed", "允许的重启次数"),
+        help: ("One more exit within the window makes a supervisor give up.", "窗口内再多一次退出，监督者就放弃。")),
+    param!("max_t_s", 1..=60 "s", default: 5,
+        label: ("Restart window", "重启窗口"),
+        help: ("Older restarts do not count.", "更早的重启不计入。")),
+    param!("let_it_crash", flag, default: 0,
+        label: ("Let it crash", "任其崩溃"),
+        help: ("W2 exits when its call is refused.", "调用被拒绝时，W2 退出。")),
+    param!("workers", 1..=30, default: 4,
+        label: ("Workers", "工作进程数"),
+        help: ("They share one database.", "它们共用一个数据库。")),
+    param!("period_ms", 200..=10000 "ms", default: 1000,
+        label: ("Probe period", "探测周期"),
+        help: ("The value used is always longer than the timeout.", "实际取值总是大于超时。")),
+    param!("timeout_ms", 50..=5000 "ms", default: 500,
+        label: ("Probe timeout", "探测超时"),
+        help: ("The value used is at least four message delays.", "实际取值至少为消息延迟的四倍。")),
+    param!("threshold", 1..=10, default: 3,
+        label: ("Failure threshold", "失败阈值"),
+        help: ("A worker is killed after this many missed probes in a row.", "连续这么多次探测失败后，进程被终止。")),
+    param!("base_ms", 0..=10000 "ms", default: 1000,
+        label: ("First pause", "初始退避"),
+        help: ("Each further failure doubles it. Zero turns backoff off.", "每多失败一次就加倍。零表示不退避。")),
+    param!("cap_ms", 1000..=300000 "ms", default: 30000,
+        label: ("Longest pause", "退避上限"),
+        help: ("Doubling stops here.", "加倍到此为止。")),
+    param!("reset_s", 1..=600 "s", default: 60,
+        label: ("Backoff reset", "退避重置"),
+        help: ("Running for this long clears a worker's failures.", "进程运行这么久后，失败次数清零。")),
+    param!("jitter", flag, default: 1,
+        label: ("Jitter", "随机抖动"),
+        help: ("Shortens each pause at random, by up to half.", "随机缩短每次退避，至多一半。")),
+    param!("max_starting", 0..=30, default: 9,
+        label: ("Concurrent starts", "同时启动数"),
+        help: ("Zero means no limit.", "零表示不限。")),
+    param!("startup_ms", 1000..=60000 "ms", default: 4900,
+        label: ("Startup deadline", "启动期限"),
+        help: ("A worker that takes longer to start is killed.", "启动超过这个时间的进程会被终止。")),
+    param!("work_ms", 10..=10000 "ms", default: 500,
+        label: ("Database work per start", "每次启动的查询耗时"),
+        help: ("The value used is always below the startup deadline.", "实际取值总是小于启动期限。")),
+    param!("lanes", 1..=4, default: 1,
+        label: ("Concurrent database jobs", "数据库并发数"),
+        help: ("Further jobs wait in a queue.", "其余查询排队等待。")),
+    param!("resync_ms", 200..=5000 "ms", default: 500,
+        label: ("Resync period", "重新同步周期"),
+        help: ("The store repeats its state this often.", "存储每隔这么久重发一次状态。")),
+    param!("force", flag, default: 0,
+        label: ("Replace silent hosts", "替换失联主机"),
+        help: ("Their replicas move, and may then run twice.", "迁走其上的副本，副本可能因此运行两份。")),
+    param!("grace_s", 1..=60 "s", default: 3,
+        label: ("Silence allowed", "失联宽限期"),
+        help: ("The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。")),
     param!("rule", built of RULES),
 ];
 
@@ -168,7 +242,7 @@ impl Lesson for This {
                 force: chosen.is_on("force"),
                 grace: seconds(params, "grace_s").max(Micros(3 * resync.0)),
             },
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -18,13 +18,13 @@ const CALM: Micros = Micros::from_s(16);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Healing>> {
     vec![
-        task!("root-down", ["mode" = "supervisor", "variant" = "none", "max_r" = 1], |world, _| {
+        task!("root-down", settings: ["mode" = "supervisor", "variant" = "none", "max_r" = 1], |world, _| {
             milestone is_in(world, ROOT, Phase::Stopping)
                 => ("R's children exit twice within its restart window", "R 的子进程在重启窗口内退出两次");
             is_root_down(world) => ("R has stopped its children and itself", "R 已停止子进程和自己");
         }),
-        task!("kill-the-healthy", [PROBES;], breaks "slow-killed"),
-        task!("outlast", [PROBES;], |world, _| {
+        task!("kill-the-healthy", settings: [PROBES;], breaks "slow-killed"),
+        task!("outlast", settings: [PROBES;], |world, _| {
             // As a milestone, this would be ticked by four misses at a threshold of four.
             threshold(world) > 4 || has_outlasted(world)
                 => ("K's threshold is above four: {} now", "K 的失败阈值大于四：目前为 {}", threshold(world));
@@ -32,29 +32,29 @@ pub fn tasks() -> Vec<Task<Healing>> {
                 => ("a worker misses four probes in a row: {} now", "一个进程连续四次探测失败：目前为 {}", misses(world));
             has_outlasted(world) => ("it answers the next probe", "它应答了下一次探测");
         }),
-        task!("storm", [STORM;], |world, step| {
+        task!("storm", settings: [STORM;], |world, step| {
             never world.last_fault().is_some() => ("no fault is injected", "没有注入任何故障");
             looping(world) >= 10
                 => ("ten workers have failed five times in a row: {} now", "十个进程连续失败五次：目前为 {}", looping(world));
             kills(step, Cause::Startup) > 0 => ("K is still killing workers that start too slowly", "K 仍在终止启动超时的进程");
         }),
-        task!("calm", [HERD; "workers" = 30], |world, _, it: Redeployment| {
+        task!("calm", settings: [HERD; "workers" = 30], |world, _, it: Redeployment| {
             it.at.is_some() => ("all 30 workers are redeployed at once", "30 个进程同时重新部署");
             it.at.is_some() && all_run(world) => ("all of them run again: {} now", "它们全部恢复运行：目前为 {}", running(world));
             it.at.is_some_and(|at| world.now() - at <= CALM)
                 => ("at most 16 seconds have passed: {} now", "用时不超过 16 秒：目前为 {}", it.age_s(world));
         }),
-        task!("two-run", ["mode" = "reconcile", "variant" = "none", "force" = "on"], breaks "two-run"),
-        task!("break-intensity", ["mode" = "supervisor", "variant" = "never-gives-up"], breaks "escalates"),
-        task!("break-liveness", ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
-        task!("break-backoff", ["mode" = "probes", "variant" = "no-backoff"], breaks "restart-rate"),
-        task!("break-startup", ["mode" = "probes", "variant" = "no-startup-probe"], breaks "spares-starting"),
-        task!("break-store", ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
-        task!("break-host", ["mode" = "reconcile", "variant" = "older-version", "force" = "off"], breaks "one-instance"),
-        task!("build-restart", [PROBES; "rule" = "restart"], |_, step| {
+        task!("two-run", settings: ["mode" = "reconcile", "variant" = "none", "force" = "on"], breaks "two-run"),
+        task!("break-intensity", settings: ["mode" = "supervisor", "variant" = "never-gives-up"], breaks "escalates"),
+        task!("break-liveness", settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
+        task!("break-backoff", settings: ["mode" = "probes", "variant" = "no-backoff"], breaks "restart-rate"),
+        task!("break-startup", settings: ["mode" = "probes", "variant" = "no-startup-probe"], breaks "spares-starting"),
+        task!("break-store", settings: ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
+        task!("break-host", settings: ["mode" = "reconcile", "variant" = "older-version", "force" = "off"], breaks "one-instance"),
+        task!("build-restart", settings: [PROBES; "rule" = "restart"], |_, step| {
             kills(step, Cause::Liveness) > 0 => ("K kills a worker that fails its liveness checks", "K 终止一个存活检查失败的进程");
         }),
-        task!("build-plan", ["mode" = "reconcile", "variant" = "none", "force" = "off", "rule" = "plan"], |world, _| {
+        task!("build-plan", settings: ["mode" = "reconcile", "variant" = "none", "force" = "off", "rule" = "plan"], |world, _| {
             images(world, 0).any(|image| image > 1) => ("replica x runs the new image", "副本 x 运行新镜像");
         }),
     ]
@@ -63,13 +63,13 @@ pub fn tasks() -> Vec<Task<Healing>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Healing>> {
     vec![
-        mistake!("no-human", "root-down", [], solves "root-down"),
-        mistake!("restart-cures", "crash-loop", [PROBES;], breaks "crash-loop"),
-        mistake!("more-checks", "break-liveness", ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
-        mistake!("silent-is-dead", "kill-the-healthy", [PROBES;], breaks "slow-killed"),
-        mistake!("sooner", "storm", [STORM;], solves "storm"),
-        mistake!("sees-all", "sees-all", [PROBES;], when_lasting::<Healing>(Micros::from_s(2), runs_on)),
-        mistake!("last-is-newest", "break-store", ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
+        mistake!("no-human", script: "root-down", settings: [], solves "root-down"),
+        mistake!("restart-cures", script: "crash-loop", settings: [PROBES;], breaks "crash-loop"),
+        mistake!("more-checks", script: "break-liveness", settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
+        mistake!("silent-is-dead", script: "kill-the-healthy", settings: [PROBES;], breaks "slow-killed"),
+        mistake!("sooner", script: "storm", settings: [STORM;], solves "storm"),
+        mistake!("sees-all", script: "sees-all", settings: [PROBES;], when_lasting::<Healing>(Micros::from_s(2), runs_on)),
+        mistake!("last-is-newest", script: "break-store", settings: ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
     ]
 }
 

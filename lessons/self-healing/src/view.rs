@@ -10,7 +10,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, Micros, NodeId};
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Piece, TimerArc, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow, short};
-use kit::{arc, joined, row};
+use kit::{arc, disk_row, joined};
 
 const WAITING: Tint = Tint(1);
 const DATA: Tint = Tint(2);
@@ -168,7 +168,7 @@ fn durable_rows(world: &System, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let Some(disk) = world.slot(id).map(|slot| &slot.disk) else {
         return rows;
     };
-    let mut add = |en, zh, value: String| rows.push(row(lang.pick(en, zh), value, true));
+    let mut add = |en, zh, value: String| rows.push(disk_row(lang.pick(en, zh), value));
     match healing.mode {
         Mode::Reconcile => {}
         _ if id.0 < healing.workers => add("incarnation", "实例号", disk.incarnation.to_string()),

@@ -34,34 +34,98 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Start { incarnation, .. } => Control Asks "S" "on_start" ("start", "启动") + {numbered('#', *incarnation)};
-        Kill(number) => Control Asks "K" "on_kill" ("kill", "终止"), ("kill #{number}", "终止 #{number}");
-        Started(number) => Control Answers "u" "supervise" ("started", "已启动") + {numbered('#', *number)},
-            ("#{number} is up", "#{number} 已启动");
-        Exit { incarnation, .. } => Control Answers "X" "supervise" ("exited", "已退出") + {numbered('#', *incarnation)},
-            ("#{incarnation} has exited", "#{incarnation} 已退出");
-        Call(number) => Data Asks "A" "work" ("call", "调用") + {numbered('#', *number)}, ("call to #{number}", "调用 #{number}");
-        Return(_, false) => Data Answers "no" "work" ("refused", "拒绝"), ("refused", "被拒绝");
-        Return(..) => Data Answers "ok" "work" ("answer", "答复");
-        Probe(_) => Periodic Asks "P" "on_probe" ("probe", "探针");
-        Health { ready: true, .. } => Periodic Acks "Y" "on_health" ("ready", "就绪"), ("live and ready", "存活且就绪");
-        Health { live: true, .. } => Vote Answers "N" "on_health" ("alive, unready", "存活但未就绪"), ("live but unready", "存活但未就绪");
-        Health { .. } => Vote Answers "N" "on_health" ("not alive", "未存活"), ("liveness check failed", "存活检查失败");
-        Ping => Periodic Asks "?" "on_message" ("ping", "连接检查"), ("connection check", "连接检查");
-        Pong => Periodic Acks "ok" "work" ("answer", "答复");
-        Job(_) => Data Asks "J" "on_job" ("startup job", "启动查询");
-        Done(number) => Data Answers "O" "work" ("startup data", "启动数据"), ("data for #{number}", "给 #{number} 的数据");
-        Endpoints(_, ready) => Periodic Asks "E" "receive" ("{} ready", "就绪 {}", ready.count_ones());
-        Ask(_) => Client Asks "A" "work" ("request", "请求");
-        Answer(_) => Client Answers "ok" "receive" ("answer", "答复");
-        Watch => Control Asks "W" "relay" ("subscribe", "订阅"), ("subscription", "订阅");
-        State(it) => Data Asks "=" "next_plan" ("plan {}", "计划 {}", places(&it.plan, lang)) + {numbered('v', it.plan.version)},
-            ("snapshot with plan {}", "快照，含计划 {}", plan(&it.plan, lang));
-        Propose(next) => Vote Asks "L" "compare_and_set" ("plan based on", "新计划，基于") + {numbered('v', next.version.saturating_sub(1))},
-            ("plan {}", "计划 {}", plan(next, lang));
-        Conflict => Vote Answers "C" "on_message" ("rejected", "拒绝"), ("conflict", "冲突");
-        Stopped(name, _) => Control Answers "T" "on_host_report" ("{} has stopped", "{} 已停止", REPLICAS[usize::from(*name)]);
-        Alive => Periodic Asks "H" "on_host_report" ("heartbeat", "心跳");
+        Start { incarnation, .. } => {
+            kind: Control, exchange: Asks, letters: "S", handler: "on_start",
+            label: ("start", "启动"), badge: numbered('#', *incarnation),
+        }
+        Kill(number) => {
+            kind: Control, exchange: Asks, letters: "K", handler: "on_kill",
+            label: ("kill", "终止"),
+            description: ("kill #{number}", "终止 #{number}"),
+        }
+        Started(number) => {
+            kind: Control, exchange: Answers, letters: "u", handler: "supervise",
+            label: ("started", "已启动"), badge: numbered('#', *number),
+            description: ("#{number} is up", "#{number} 已启动"),
+        }
+        Exit { incarnation, .. } => {
+            kind: Control, exchange: Answers, letters: "X", handler: "supervise",
+            label: ("exited", "已退出"), badge: numbered('#', *incarnation),
+            description: ("#{incarnation} has exited", "#{incarnation} 已退出"),
+        }
+        Call(number) => {
+            kind: Data, exchange: Asks, letters: "A", handler: "work",
+            label: ("call", "调用"), badge: numbered('#', *number),
+            description: ("call to #{number}", "调用 #{number}"),
+        }
+        Return(_, false) => {
+            kind: Data, exchange: Answers, letters: "no", handler: "work",
+            label: ("refused", "拒绝"),
+            description: ("refused", "被拒绝"),
+        }
+        Return(..) => { kind: Data, exchange: Answers, letters: "ok", handler: "work", label: ("answer", "答复") }
+        Probe(_) => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_probe", label: ("probe", "探针") }
+        Health { ready: true, .. } => {
+            kind: Periodic, exchange: Acks, letters: "Y", handler: "on_health",
+            label: ("ready", "就绪"),
+            description: ("live and ready", "存活且就绪"),
+        }
+        Health { live: true, .. } => {
+            kind: Vote, exchange: Answers, letters: "N", handler: "on_health",
+            label: ("alive, unready", "存活但未就绪"),
+            description: ("live but unready", "存活但未就绪"),
+        }
+        Health { .. } => {
+            kind: Vote, exchange: Answers, letters: "N", handler: "on_health",
+            label: ("not alive", "未存活"),
+            description: ("liveness check failed", "存活检查失败"),
+        }
+        Ping => {
+            kind: Periodic, exchange: Asks, letters: "?", handler: "on_message",
+            label: ("ping", "连接检查"),
+            description: ("connection check", "连接检查"),
+        }
+        Pong => { kind: Periodic, exchange: Acks, letters: "ok", handler: "work", label: ("answer", "答复") }
+        Job(_) => { kind: Data, exchange: Asks, letters: "J", handler: "on_job", label: ("startup job", "启动查询") }
+        Done(number) => {
+            kind: Data, exchange: Answers, letters: "O", handler: "work",
+            label: ("startup data", "启动数据"),
+            description: ("data for #{number}", "给 #{number} 的数据"),
+        }
+        Endpoints(_, ready) => {
+            kind: Periodic, exchange: Asks, letters: "E", handler: "receive",
+            label: ("{} ready", "就绪 {}", ready.count_ones()),
+        }
+        Ask(_) => { kind: Client, exchange: Asks, letters: "A", handler: "work", label: ("request", "请求") }
+        Answer(_) => { kind: Client, exchange: Answers, letters: "ok", handler: "receive", label: ("answer", "答复") }
+        Watch => {
+            kind: Control, exchange: Asks, letters: "W", handler: "relay",
+            label: ("subscribe", "订阅"),
+            description: ("subscription", "订阅"),
+        }
+        State(it) => {
+            kind: Data, exchange: Asks, letters: "=", handler: "next_plan",
+            label: ("plan {}", "计划 {}", places(&it.plan, lang)), badge: numbered('v', it.plan.version),
+            description: ("snapshot with plan {}", "快照，含计划 {}", plan(&it.plan, lang)),
+        }
+        Propose(next) => {
+            kind: Vote, exchange: Asks, letters: "L", handler: "compare_and_set",
+            label: ("plan based on", "新计划，基于"), badge: numbered('v', next.version.saturating_sub(1)),
+            description: ("plan {}", "计划 {}", plan(next, lang)),
+        }
+        Conflict => {
+            kind: Vote, exchange: Answers, letters: "C", handler: "on_message",
+            label: ("rejected", "拒绝"),
+            description: ("conflict", "冲突"),
+        }
+        Stopped(name, _) => {
+            kind: Control, exchange: Answers, letters: "T", handler: "on_host_report",
+            label: ("{} has stopped", "{} 已停止", REPLICAS[usize::from(*name)]),
+        }
+        Alive => {
+            kind: Periodic, exchange: Asks, letters: "H", handler: "on_host_report",
+            label: ("heartbeat", "心跳"),
+        }
     }}
 }
 
@@ -69,27 +133,89 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 pub fn note(note: &Note, world: Option<&System>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
-        Launched(number) => Minor ("launches process #{number}", "启动进程 #{number}"), moment "starts" "启动", ends state;
-        Crashed => Major ("loses its process in a crash", "的进程崩溃"), moment "exits" "退出", begins ("has no process", "没有进程") {FAILED};
-        Starts(id) => Minor ("tells {} to start a new process", "命令 {} 启动新进程", name(world, *id));
-        Up(id) => Major ("learns that {}'s new process is running", "得知 {} 的新进程已在运行", name(world, *id)), mark Commit;
-        Kills(id, Cause::Planned) => Minor ("tells {} to stop its process", "命令 {} 停止进程", name(world, *id)), mark Role, moment "kills" "终止";
-        Kills(id, Cause::Liveness) => Major
-            ("decides to kill {}'s process after too many failed probes", "因探测失败过多，决定终止 {} 的进程", name(world, *id)),
-            mark Role, moment "kills" "终止";
-        Kills(id, Cause::Startup) => Major
-            ("decides to kill {}'s process at its startup deadline", "因启动期限已到，决定终止 {} 的进程", name(world, *id)),
-            mark Role, moment "kills" "终止";
-        Gone(id) => Detail ("learns that {}'s process has stopped", "得知 {} 的进程已停止", name(world, *id));
-        Exited(id) => Minor ("learns that {}'s process has exited unexpectedly", "得知 {} 的进程意外退出", name(world, *id)), mark Role;
-        GivesUp => Major ("has no restart left, gives up and begins to stop its children", "已用完重启次数，于是放弃并开始停止子进程"),
-            mark Role, moment "gives up" "放弃", begins ("has given up", "已放弃") {FAILED};
-        Busy => Major ("refuses to redeploy until it knows that all workers run", "在确认所有进程都在运行之前，拒绝重新部署");
-        Accepted(id) => Major ("accepts a new plan from {}", "接受 {} 的新计划", name(world, *id)), mark Commit, moment "accepts" "接受";
-        Rejected(id) => Minor ("rejects an outdated plan from {}", "拒绝 {} 的过时计划", name(world, *id)), moment "rejects" "拒绝";
-        Forgotten(id) => Major ("declares {} lost, so that its replicas may move", "宣告 {} 报废，允许迁走其上的副本", name(world, *id));
-        Ignored(version) => Major ("ignores plan v{version}, having obeyed a newer one", "已执行过更新的计划，因此忽略计划 v{version}"),
-            mark Role, moment "too old" "计划过时";
+        Launched(number) => {
+            rank: Minor, text: ("launches process #{number}", "启动进程 #{number}"),
+            history_label: ("starts", "启动"), ends_state: true,
+        }
+        Crashed => {
+            rank: Major, text: ("loses its process in a crash", "的进程崩溃"),
+            history_label: ("exits", "退出"), begins_state: ("has no process", "没有进程"), tint: FAILED,
+        }
+        Starts(id) => { rank: Minor, text: ("tells {} to start a new process", "命令 {} 启动新进程", name(world, *id)) }
+        Up(id) => {
+            rank: Major,
+            text: ("learns that {}'s new process is running", "得知 {} 的新进程已在运行", name(world, *id)),
+            timeline_mark: Commit,
+        }
+        Kills(id, Cause::Planned) => {
+            rank: Minor, text: ("tells {} to stop its process", "命令 {} 停止进程", name(world, *id)),
+            timeline_mark: Role, history_label: ("kills", "终止"),
+        }
+        Kills(id, Cause::Liveness) => {
+            rank: Major,
+            text: (
+                "decides to kill {}'s process after too many failed probes",
+                "因探测失败过多，决定终止 {} 的进程",
+                name(world, *id),
+            ),
+            timeline_mark: Role, history_label: ("kills", "终止"),
+        }
+        Kills(id, Cause::Startup) => {
+            rank: Major,
+            text: (
+                "decides to kill {}'s process at its startup deadline",
+                "因启动期限已到，决定终止 {} 的进程",
+                name(world, *id),
+            ),
+            timeline_mark: Role, history_label: ("kills", "终止"),
+        }
+        Gone(id) => {
+            rank: Detail, text: ("learns that {}'s process has stopped", "得知 {} 的进程已停止", name(world, *id)),
+        }
+        Exited(id) => {
+            rank: Minor,
+            text: ("learns that {}'s process has exited unexpectedly", "得知 {} 的进程意外退出", name(world, *id)),
+            timeline_mark: Role,
+        }
+        GivesUp => {
+            rank: Major,
+            text: (
+                "has no restart left, gives up and begins to stop its children",
+                "已用完重启次数，于是放弃并开始停止子进程",
+            ),
+            timeline_mark: Role,
+            history_label: ("gives up", "放弃"),
+            begins_state: ("has given up", "已放弃"),
+            tint: FAILED,
+        }
+        Busy => {
+            rank: Major,
+            text: (
+                "refuses to redeploy until it knows that all workers run",
+                "在确认所有进程都在运行之前，拒绝重新部署",
+            ),
+        }
+        Accepted(id) => {
+            rank: Major, text: ("accepts a new plan from {}", "接受 {} 的新计划", name(world, *id)),
+            timeline_mark: Commit, history_label: ("accepts", "接受"),
+        }
+        Rejected(id) => {
+            rank: Minor, text: ("rejects an outdated plan from {}", "拒绝 {} 的过时计划", name(world, *id)),
+            history_label: ("rejects", "拒绝"),
+        }
+        Forgotten(id) => {
+            rank: Major,
+            text: (
+                "declares {} lost, so that its replicas may move",
+                "宣告 {} 报废，允许迁走其上的副本",
+                name(world, *id),
+            ),
+        }
+        Ignored(version) => {
+            rank: Major,
+            text: ("ignores plan v{version}, having obeyed a newer one", "已执行过更新的计划，因此忽略计划 v{version}"),
+            timeline_mark: Role, history_label: ("too old", "计划过时"),
+        }
     }}
 }
 

@@ -7,26 +7,30 @@ use engine::protocols::register::Command;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, World, WorldConfig};
 use kit::register::FIRST_WRITE;
 use kit::scene::Tint;
-use kit::session::experiment::{Axis, Experiment, Summary, Theory};
+use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{axis, line, wrong};
+use kit::sweep::{axis, wrong};
 use kit::{ask, at_least, choose, param};
 use libm::{exp, pow};
 
 #[rustfmt::skip]
 static RACE: [Param; 3] = [
-    param!("nodes", one of [3, 5, 7], 3, "Servers", "服务器数",
-        "A read asks a random majority of them.", "读取随机询问其中的一个多数派。"),
-    param!("mean_ms", 1..=100 "ms", 20, "Mean delay of the write (μ)", "写入的平均延迟（μ）",
-        "Each server gets the write after an exponential delay.", "写入到达各服务器的延迟服从指数分布。"),
-    param!("delay_ms", 1..=20 "ms", 1, "Delay of other messages (d)", "其他消息的延迟（d）",
-        "This delay is fixed.", "这个延迟是固定的。"),
+    param!("nodes", one of [3, 5, 7], default: 3,
+        label: ("Servers", "服务器数"),
+        help: ("A read asks a random majority of them.", "读取随机询问其中的一个多数派。")),
+    param!("mean_ms", 1..=100 "ms", default: 20,
+        label: ("Mean delay of the write (μ)", "写入的平均延迟（μ）"),
+        help: ("Each server gets the write after an exponential delay.", "写入到达各服务器的延迟服从指数分布。")),
+    param!("delay_ms", 1..=20 "ms", default: 1,
+        label: ("Delay of other messages (d)", "其他消息的延迟（d）"),
+        help: ("This delay is fixed.", "这个延迟是固定的。")),
 ];
 
 #[rustfmt::skip]
 static DELAYS: [Param; 1] = [
-    param!("mean_ms", 1..=100 "ms", 10, "Message delay, mean", "消息平均延迟",
-        "Delays are exponential and independent.", "各延迟相互独立，服从指数分布。"),
+    param!("mean_ms", 1..=100 "ms", default: 10,
+        label: ("Message delay, mean", "消息平均延迟"),
+        help: ("Delays are exponential and independent.", "各延迟相互独立，服从指数分布。")),
 ];
 
 /// No message of a trial is lost, so nothing needs to be resent.
@@ -169,8 +173,8 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         params: &RACE,
         points: afters,
         series: |_| vec![
-            line(Text::new("without write-back", "不回写"), 5),
-            line(Text::new("with write-back", "回写"), 3),
+            Series { label: Text::new("without write-back", "不回写"), tint: Tint(5) },
+            Series { label: Text::new("with write-back", "回写"), tint: Tint(3) },
         ],
         trial: inverts,
         summary: Summary::Share,
@@ -184,7 +188,7 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         y: axis(Text::new("Share of reads that write back", "需要回写的读取比例"), ""),
         params: &RACE,
         points: afters,
-        series: |_| vec![line(Text::new("fast reads", "快速读取"), 5)],
+        series: |_| vec![Series { label: Text::new("fast reads", "快速读取"), tint: Tint(5) }],
         trial: writes_back,
         summary: Summary::Share,
         theory: &COST,
@@ -198,9 +202,9 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         params: &DELAYS,
         points: |_| [1, 3, 5, 7, 9, 11].map(f64::from).into(),
         series: |_| vec![
-            line(Text::new("write, majority", "写入，等多数派"), 5),
-            line(Text::new("write, all servers", "写入，等所有服务器"), 3),
-            line(Text::new("read, majority", "读取，等多数派"), 2),
+            Series { label: Text::new("write, majority", "写入，等多数派"), tint: Tint(5) },
+            Series { label: Text::new("write, all servers", "写入，等所有服务器"), tint: Tint(3) },
+            Series { label: Text::new("read, majority", "读取，等多数派"), tint: Tint(2) },
         ],
         trial: latency_ms,
         summary: Summary::Mean,

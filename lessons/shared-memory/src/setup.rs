@@ -16,71 +16,118 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "no-write-back" "Reads do not write back" "读取不回写"
-        ["write_every_ms" = 200] breaks "order" in 200, shown ["write_every_ms" = 0] by 1;
-    "own-clock" "Stamps come from clocks" "用时钟作版本戳"
-        ["mode" = "several"] breaks "order" in 100, shown [] by 1;
-    "no-compare" "Servers do not compare stamps" "服务器不比较版本戳"
-        ["mode" = "several"] breaks "grows" in 100, shown [] by 1;
-    "counts-answers" "Counts answers, not servers" "数应答而不数服务器"
-        ["write_every_ms" = 200] breaks "order" in 500, shown ["write_every_ms" = 0] by 1;
-    "same-stamp" "Stamps omit the writer" "版本戳不含写者"
-        ["mode" = "several"] breaks "one-value" in 100, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::NoWriteBack => {
+        id: "no-write-back",
+        label: ("Reads do not write back", "读取不回写"),
+        settings: ["write_every_ms" = 200],
+        breaks: "order",
+        found_within_runs: 200,
+        example_settings: ["write_every_ms" = 0],
+        example_seed: 1,
+    }
+    Variant::OwnClock => {
+        id: "own-clock",
+        label: ("Stamps come from clocks", "用时钟作版本戳"),
+        settings: ["mode" = "several"],
+        breaks: "order",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoCompare => {
+        id: "no-compare",
+        label: ("Servers do not compare stamps", "服务器不比较版本戳"),
+        settings: ["mode" = "several"],
+        breaks: "grows",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::CountsAnswers => {
+        id: "counts-answers",
+        label: ("Counts answers, not servers", "数应答而不数服务器"),
+        settings: ["write_every_ms" = 200],
+        breaks: "order",
+        found_within_runs: 500,
+        example_settings: ["write_every_ms" = 0],
+        example_seed: 1,
+    }
+    Variant::SameStamp => {
+        id: "same-stamp",
+        label: ("Stamps omit the writer", "版本戳不含写者"),
+        settings: ["mode" = "several"],
+        breaks: "one-value",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
 }
 
 built! {
-    "read" in ["write_every_ms" = 200] {
-        Needed "majority" Variant::FirstAnswer;
-        Wrong "frequent" Variant::MostFrequent;
-        Idle "first" Variant::FirstOfEqual;
-        Needed "back" Variant::NoWriteBack;
-        Needed "wait" Variant::ReturnsEarly;
+    rule "read", search_settings: ["write_every_ms" = 200] {
+        line "majority" => { role: Needed, if_left_out: Variant::FirstAnswer }
+        line "frequent" => { role: Wrong, if_included: Variant::MostFrequent }
+        line "first" => { role: Idle, if_included: Variant::FirstOfEqual }
+        line "back" => { role: Needed, if_left_out: Variant::NoWriteBack }
+        line "wait" => { role: Needed, if_left_out: Variant::ReturnsEarly }
     }
-    "write" in ["clients" = 2, "write_every_ms" = 200] {
-        Wrong "clock" Variant::OwnClock;
-        Needed "own" Variant::OwnCounterIgnored;
-        Needed "name" Variant::SameStamp;
-        Needed "compare" Variant::NoCompare;
-        Idle "equal" Variant::EqualStored;
+    rule "write", search_settings: ["clients" = 2, "write_every_ms" = 200] {
+        line "clock" => { role: Wrong, if_included: Variant::OwnClock }
+        line "own" => { role: Needed, if_left_out: Variant::OwnCounterIgnored }
+        line "name" => { role: Needed, if_left_out: Variant::SameStamp }
+        line "compare" => { role: Needed, if_left_out: Variant::NoCompare }
+        line "equal" => { role: Idle, if_included: Variant::EqualStored }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 12] = [
-    param!("mode", among ["one" "One writer" "单写者", "several" "Several writers" "多写者"], "one", "Writers", "写者",
-        "Either only C1 writes, or every client does. All clients read.",
-        "只有 C1 能写，或每个客户端都能写。所有客户端都能读。"),
-    param!("nodes", one of [3, 5, 7], 3, "Servers", "服务器数",
-        "Any minority of them may be down.",
-        "宕机的服务器只要不到一半，就不影响读写。"),
+    param!("mode",
+        among ["one" => ("One writer", "单写者"), "several" => ("Several writers", "多写者")],
+        default: "one",
+        label: ("Writers", "写者"),
+        help: (
+            "Either only C1 writes, or every client does. All clients read.",
+            "只有 C1 能写，或每个客户端都能写。所有客户端都能读。",
+        )),
+    param!("nodes", one of [3, 5, 7], default: 3,
+        label: ("Servers", "服务器数"),
+        help: ("Any minority of them may be down.", "宕机的服务器只要不到一半，就不影响读写。")),
     param!("variant", variants VARIANTS,
-        "Changes one rule to show its purpose.",
-        "改动一条规则，看看它为何存在。"),
-    param!("clients", 2..=4, 3, "Clients", "客户端数",
-        "Each client runs the algorithm itself.",
-        "每个客户端自己执行算法。"),
-    param!("keys", 1..=2, 1, "Registers", "寄存器数",
-        "The registers x and y are independent.",
-        "寄存器 x 和 y 互不相干。"),
-    param!("fast", flag, 0, "Fast reads", "快速读取",
-        "A read skips the write-back if all its answers have the same stamp.",
-        "若所有应答的版本戳相同，读取就省去回写。"),
-    param!("ask", among ["all" "All servers" "所有服务器", "majority" "A random majority" "随机的多数派"], "all",
-        "A query goes to", "查询对象",
-        "A repeated query always goes to all silent servers.",
-        "重发的查询总是发给所有未应答的服务器。"),
-    param!("wait", among ["majority" "A majority" "多数派", "all" "All servers" "所有服务器"], "majority",
-        "A client waits for", "等待对象",
-        "If clients wait for all servers, a single crash stops them.",
-        "若要等所有服务器，一台崩溃就会让客户端停下。"),
-    param!(latency 1..=1_000, 12),
-    param!("resend_ms", 100..=5_000 "ms", 200, "Resend after", "重发间隔",
-        "A client gives up after 30 attempts.",
-        "客户端尝试 30 次后放弃。"),
-    param!("write_every_ms", 0..=60_000 "ms", 0, "Each client asks every", "客户端自动请求间隔",
-        "The mean time between automatic requests. Zero turns them off.",
-        "自动请求的平均间隔。0 表示不自动请求。"),
+        help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
+    param!("clients", 2..=4, default: 3,
+        label: ("Clients", "客户端数"),
+        help: ("Each client runs the algorithm itself.", "每个客户端自己执行算法。")),
+    param!("keys", 1..=2, default: 1,
+        label: ("Registers", "寄存器数"),
+        help: ("The registers x and y are independent.", "寄存器 x 和 y 互不相干。")),
+    param!("fast", flag, default: 0,
+        label: ("Fast reads", "快速读取"),
+        help: (
+            "A read skips the write-back if all its answers have the same stamp.",
+            "若所有应答的版本戳相同，读取就省去回写。",
+        )),
+    param!("ask",
+        among ["all" => ("All servers", "所有服务器"), "majority" => ("A random majority", "随机的多数派")],
+        default: "all",
+        label: ("A query goes to", "查询对象"),
+        help: ("A repeated query always goes to all silent servers.", "重发的查询总是发给所有未应答的服务器。")),
+    param!("wait",
+        among ["majority" => ("A majority", "多数派"), "all" => ("All servers", "所有服务器")],
+        default: "majority",
+        label: ("A client waits for", "等待对象"),
+        help: (
+            "If clients wait for all servers, a single crash stops them.",
+            "若要等所有服务器，一台崩溃就会让客户端停下。",
+        )),
+    param!(latency 1..=1_000, default: 12),
+    param!("resend_ms", 100..=5_000 "ms", default: 200,
+        label: ("Resend after", "重发间隔"),
+        help: ("A client gives up after 30 attempts.", "客户端尝试 30 次后放弃。")),
+    param!("write_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("Each client asks every", "客户端自动请求间隔"),
+        help: (
+            "The mean time between automatic requests. Zero turns them off.",
+            "自动请求的平均间隔。0 表示不自动请求。",
+        )),
     param!("rule", built of RULES),
 ];
 
@@ -119,7 +166,7 @@ impl Lesson for This {
             asks_few: chosen.place("ask", &[false, true]),
             resend: chosen.ms("resend_ms"),
             period: chosen.ms("write_every_ms"),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
             ..plain
         }
     }

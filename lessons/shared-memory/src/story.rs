@@ -82,7 +82,7 @@ fn last_reads(world: &World<Abd>) -> Option<Input> {
 }
 
 fn of_servers(seen: &Seen<'_, Abd>, name: &'static str) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().server_ids().collect(), name))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().collect(), name))
 }
 
 fn answers(seen: &Seen<'_, Abd>, to: NodeId) -> Option<Subject> {

@@ -20,54 +20,54 @@ const STANDSTILL: Micros = Micros::from_s(5);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Abd>> {
     vec![
-        task!("write-back", ["mode" = "one", "variant" = "none"], |world, step| {
+        task!("write-back", settings: ["mode" = "one", "variant" = "none"], |world, step| {
             milestone world.protocol().registers().any(|key| behind(world, key, newest(world, key)) > 0)
                 => ("a server lacks the newest value", "有服务器缺少最新的值");
             wrote_back(world, step).is_some() => ("a read stores that value there", "一次读取把这个值存到了那里");
         }),
-        task!("half", ["mode" = "one", "variant" = "none"], |world, _, it: Progress| {
+        task!("half", settings: ["mode" = "one", "variant" = "none"], |world, _, it: Progress| {
             it.unfinished.iter().any(|(_, (key, write))| newest(world, *key) >= write.stamp) || it.has_read_orphan
                 => ("a server has the value of an unfinished write", "有服务器存下了未完成写入的值");
             milestone it.unfinished.iter().any(|(id, _)| is_down(world, *id))
                 => ("C1 crashes during that write, and stays down", "C1 在这次写入途中崩溃，并保持宕机");
             it.has_read_orphan => ("another client then reads that value", "随后另一个客户端读到这个值");
         }),
-        task!("stand-still", ["mode" = "one", "variant" = "none", "wait" = "majority"], |world, step, it: Progress| {
+        task!("stand-still", settings: ["mode" = "one", "variant" = "none", "wait" = "majority"], |world, step, it: Progress| {
             world.protocol().registers().any(|key| newest(world, key).counter > 0) || reads_a_value(step)
                 => ("a value is written", "写入一个值");
             waits STANDSTILL, since it.still_since
                 => ("all clients wait ({} of {} now)", "所有客户端同时等待（目前 {}/{} 个）", waiting(world), world.protocol().clients);
             reads_a_value(step) => ("a read then returns the value", "随后一次读取返回这个值");
         }),
-        task!("lost-count", ["mode" = "several", "variant" = "none"], |_, _, it: Progress| {
+        task!("lost-count", settings: ["mode" = "several", "variant" = "none"], |_, _, it: Progress| {
             it.have_two_read_alike() || it.has_lost_count => ("two clients read the same value", "两个客户端读到同一个值");
             milestone !it.bases.is_empty() => ("one writes what it read plus one", "其中一个写入读到的值加一");
             it.has_lost_count => ("the other writes the same number", "另一个也写入同样的数");
         }),
-        task!("invert", ["mode" = "one", "variant" = "no-write-back"], breaks "order"),
-        task!("ahead", ["mode" = "several", "variant" = "own-clock"], breaks "order"),
-        task!("rewind", ["mode" = "several", "variant" = "no-compare"], breaks "grows"),
-        task!("twice", ["mode" = "one", "variant" = "counts-answers"], breaks "order"),
-        task!("tie", ["mode" = "several", "variant" = "same-stamp"], breaks "one-value"),
-        task!("build-read", ["rule" = "read", "mode" = "one", "variant" = "none"], survives()),
-        task!("build-write", ["rule" = "write", "mode" = "several", "variant" = "none"], survives()),
+        task!("invert", settings: ["mode" = "one", "variant" = "no-write-back"], breaks "order"),
+        task!("ahead", settings: ["mode" = "several", "variant" = "own-clock"], breaks "order"),
+        task!("rewind", settings: ["mode" = "several", "variant" = "no-compare"], breaks "grows"),
+        task!("twice", settings: ["mode" = "one", "variant" = "counts-answers"], breaks "order"),
+        task!("tie", settings: ["mode" = "several", "variant" = "same-stamp"], breaks "one-value"),
+        task!("build-read", settings: ["rule" = "read", "mode" = "one", "variant" = "none"], survives()),
+        task!("build-write", settings: ["rule" = "write", "mode" = "several", "variant" = "none"], survives()),
     ]
 }
 
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Abd>> {
     vec![
-        mistake!("read-only", "write-back", [], solves "write-back"),
-        mistake!("overlap", "invert", ["variant" = "no-write-back"], breaks "order"),
-        mistake!("unconfirmed", "half", [], solves "half"),
-        mistake!("leader", "no-leader", [], when_remembered(finished_without_timeout)),
-        mistake!("counting", "lost-count", ["mode" = "several"], solves "lost-count"),
-        mistake!("slower", "stragglers", ["nodes" = 7],
+        mistake!("read-only", script: "write-back", settings: [], solves "write-back"),
+        mistake!("overlap", script: "invert", settings: ["variant" = "no-write-back"], breaks "order"),
+        mistake!("unconfirmed", script: "half", settings: [], solves "half"),
+        mistake!("leader", script: "no-leader", settings: [], when_remembered(finished_without_timeout)),
+        mistake!("counting", script: "lost-count", settings: ["mode" = "several"], solves "lost-count"),
+        mistake!("slower", script: "stragglers", settings: ["nodes" = 7],
             |world, step| returned(step).is_some_and(|(.., it)| behind(world, X, it.stamp) == 3)),
-        mistake!("most-frequent", "outnumbered", ["nodes" = 5], when::<Abd>(chooses_a_minority_value)),
-        mistake!("equal-data", "overwrite", [],
+        mistake!("most-frequent", script: "outnumbered", settings: ["nodes" = 5], when::<Abd>(chooses_a_minority_value)),
+        mistake!("equal-data", script: "overwrite", settings: [],
             |world, step| read(step).is_some_and(|(key, it)| it.stamp.counter > 1 && behind(world, key, it.stamp) == 0)),
-        mistake!("local-lock", "build-read", [], when::<Abd>(read_outlives_its_server)),
+        mistake!("local-lock", script: "build-read", settings: [], when::<Abd>(read_outlives_its_server)),
     ]
 }
 

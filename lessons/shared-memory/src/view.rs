@@ -13,7 +13,7 @@ use engine::sim::{NodeId, World};
 use kit::register::queue_row;
 use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{arc, is_down, joined, row, row_if};
+use kit::{arc, disk_row, is_down, joined, memory_row, row_if};
 
 /// The stage has room for this many quorums.
 const SETS_MAX: usize = 3;
@@ -96,8 +96,8 @@ fn rows(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     };
     let held = || world.protocol().registers().map(|key| (key, version(world, id, key)));
     let mut rows = vec![
-        row(kept, joined(held().map(|(key, it)| content(key, it)), ", "), true),
-        row(lang.pick("stamp", "版本戳"), joined(held().map(|(_, it)| stamp(it.stamp)), ", "), true),
+        disk_row(kept, joined(held().map(|(key, it)| content(key, it)), ", ")),
+        disk_row(lang.pick("stamp", "版本戳"), joined(held().map(|(_, it)| stamp(it.stamp)), ", ")),
     ];
     if let Some(client) = client(world, id) {
         let running = client.running.as_ref();
@@ -105,7 +105,7 @@ fn rows(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
         rows.extend([
             row_if(lang.pick("sequence", "请求序号"), world.slot(id).map(|slot| slot.disk.sequence), true),
             row_if(lang.pick("phase", "阶段"), running.map(|it| activity(it, lang)), false),
-            row(lang.pick("answers", "应答"), joined(heard, ", "), false),
+            memory_row(lang.pick("answers", "应答"), joined(heard, ", ")),
             queue_row(client.queue.count(), lang),
         ]);
     }

@@ -49,14 +49,31 @@ impl Wording for SharedMemoryLesson {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
     kit::messages! { wanted, match message {
-        Message::Query { key, .. } => Vote Asks "Q" "on_query" ("what is {key}?", "查询 {key}"), ("query for {key}", "查询 {key}");
-        Message::Have { version, .. } => Vote Answers "V" "on_have"
-            {version.value.map_or_else(|| say!(lang, "empty", "为空"), |value| say!(lang, "I have {value}", "值为 {value}"))}
-            + {stamp_chip(version.stamp, lang)},
-            ("stamp {}: {}", "版本戳 {}：{}", stamp(version.stamp), register::reply(Reply::Value(version.value), lang));
-        Message::Store { key, version, .. } => Data Asks "S" "on_store" ("store {}", "保存 {}", content(*key, *version))
-            + {stamp_chip(version.stamp, lang)}, ("store {}", "请保存 {}", full(*key, *version, lang));
-        Message::Stored { op } => Data Answers "ok" "on_stored" ("confirmed", "确认"), ("confirmation for request {op}", "确认请求 {op}");
+        Message::Query { key, .. } => {
+            kind: Vote, exchange: Asks, letters: "Q", handler: "on_query",
+            label: ("what is {key}?", "查询 {key}"),
+            description: ("query for {key}", "查询 {key}"),
+        }
+        Message::Have { version, .. } => {
+            kind: Vote, exchange: Answers, letters: "V", handler: "on_have",
+            label: {version.value.map_or_else(|| say!(lang, "empty", "为空"), |value| say!(lang, "I have {value}", "值为 {value}"))},
+            badge: stamp_chip(version.stamp, lang),
+            description: (
+                "stamp {}: {}",
+                "版本戳 {}：{}",
+                stamp(version.stamp), register::reply(Reply::Value(version.value), lang),
+            ),
+        }
+        Message::Store { key, version, .. } => {
+            kind: Data, exchange: Asks, letters: "S", handler: "on_store",
+            label: ("store {}", "保存 {}", content(*key, *version)), badge: stamp_chip(version.stamp, lang),
+            description: ("store {}", "请保存 {}", full(*key, *version, lang)),
+        }
+        Message::Stored { op } => {
+            kind: Data, exchange: Answers, letters: "ok", handler: "on_stored",
+            label: ("confirmed", "确认"),
+            description: ("confirmation for request {op}", "确认请求 {op}"),
+        }
     }}
 }
 
@@ -66,22 +83,51 @@ pub fn note(note: &Note, world: Option<&World<Abd>>, lang: Lang) -> NoteRow {
         if it.value.is_some() { full(*key, *it, lang) } else { say!(lang, "an empty {key}", "空的 {key}") }
     };
     kit::notes! { world, lang, match note {
-        Stamped(key, it) => Minor ("begins to write {}", "开始写入 {}", told(key, it)),
-            begins ("writes {}", "写入 {}", content(*key, *it)) {colour(it.stamp)};
-        Found(key, it) => Minor ("chooses {} from the servers' answers", "从服务器的应答中选出 {}", told(key, it)),
-            begins ("writes back {}", "回写 {}", content(*key, *it)) {colour(it.stamp)};
-        Replaced(by, key, it) => Major ("stores {1}, sent by {0}", "保存 {0} 发来的 {1}", SharedMemoryLesson::name(world, *by), told(key, it)),
-            moment "stored" "保存", begins ("has {}", "存有 {}", content(*key, *it)) {colour(it.stamp)};
-        Overtaken(old) => Minor ("confirms the older stamp {}, but keeps its newer value", "确认较旧的版本戳 {}，但保留自己较新的值", stamp(*old)),
-            moment "keeps newer" "保留新值";
+        Stamped(key, it) => {
+            rank: Minor, text: ("begins to write {}", "开始写入 {}", told(key, it)),
+            begins_state: ("writes {}", "写入 {}", content(*key, *it)), tint: colour(it.stamp),
+        }
+        Found(key, it) => {
+            rank: Minor, text: ("chooses {} from the servers' answers", "从服务器的应答中选出 {}", told(key, it)),
+            begins_state: ("writes back {}", "回写 {}", content(*key, *it)), tint: colour(it.stamp),
+        }
+        Replaced(by, key, it) => {
+            rank: Major,
+            text: (
+                "stores {1}, sent by {0}",
+                "保存 {0} 发来的 {1}",
+                SharedMemoryLesson::name(world, *by), told(key, it),
+            ),
+            history_label: ("stored", "保存"),
+            begins_state: ("has {}", "存有 {}", content(*key, *it)),
+            tint: colour(it.stamp),
+        }
+        Overtaken(old) => {
+            rank: Minor,
+            text: (
+                "confirms the older stamp {}, but keeps its newer value",
+                "确认较旧的版本戳 {}，但保留自己较新的值",
+                stamp(*old),
+            ),
+            history_label: ("keeps newer", "保留新值"),
+        }
         // The narration tells replies and abandoned requests by itself.
-        Returned(Command::Get { key }, it) => Detail ("has read {}", "读到 {}", told(key, it)),
-            mark Commit, moment "read done" "读取完成", ends state;
-        Returned(command, it) => Detail ("has written {}", "已写入 {}", told(&command.key(), it)),
-            mark Commit, moment "write done" "写入完成", ends state;
-        GaveUp(op) => Detail ("gives up on request {op}, which may have taken effect", "放弃可能已经生效的请求 {op}"),
-            moment "gives up" "放弃", ends state;
-        QueueFull => Minor ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求");
-        Refused => Minor ("does not offer this operation", "不提供这种操作");
+        Returned(Command::Get { key }, it) => {
+            rank: Detail, text: ("has read {}", "读到 {}", told(key, it)),
+            timeline_mark: Commit, history_label: ("read done", "读取完成"), ends_state: true,
+        }
+        Returned(command, it) => {
+            rank: Detail, text: ("has written {}", "已写入 {}", told(&command.key(), it)),
+            timeline_mark: Commit, history_label: ("write done", "写入完成"), ends_state: true,
+        }
+        GaveUp(op) => {
+            rank: Detail,
+            text: ("gives up on request {op}, which may have taken effect", "放弃可能已经生效的请求 {op}"),
+            history_label: ("gives up", "放弃"), ends_state: true,
+        }
+        QueueFull => {
+            rank: Minor, text: ("has too many requests waiting, and refuses another", "因排队的请求过多而拒绝新请求"),
+        }
+        Refused => { rank: Minor, text: ("does not offer this operation", "不提供这种操作") }
     }}
 }

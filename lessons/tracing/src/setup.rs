@@ -19,80 +19,148 @@ pub static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确";
-    "queue-untraced" "Starts the clock when the work begins" "开始处理时才计时"
-        [] breaks "from-arrival" in 100, shown [] by 0;
-    "context-dropped" "Jobs begin a trace of their own" "后台任务另起一条调用链"
-        [] breaks "one-trace" in 100, shown [] by 0;
-    "header-passed-on" "Passes on the header as it came" "原样转发请求头"
-        [] breaks "parent-known" in 100, shown [] by 0;
-    "flags-whole" "Compares all flags at once" "把标志位当作整体比较"
-        [] breaks "sampled" in 100, shown [] by 0;
-    "wall-durations" "Measures with the wall clock" "用日历时钟测量时长"
-        [] breaks "true-durations" in 100, shown [] by 0;
-    "decides-again" "Every service decides for itself" "每个服务各自决定"
-        ["mode" = "sample"] breaks "sampled" in 100, shown [] by 0;
-    "late-alone" "Judges late spans by themselves" "单独判断迟到的跨度"
-        ["mode" = "sample"] breaks "one-decision" in 1_000, shown ["ask_ms" = 400] by 0;
+    Variant::None => { label: ("Correct", "正确") }
+    Variant::QueueUntraced => {
+        id: "queue-untraced",
+        label: ("Starts the clock when the work begins", "开始处理时才计时"),
+        breaks: "from-arrival",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::ContextDropped => {
+        id: "context-dropped",
+        label: ("Jobs begin a trace of their own", "后台任务另起一条调用链"),
+        breaks: "one-trace",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::HeaderPassedOn => {
+        id: "header-passed-on",
+        label: ("Passes on the header as it came", "原样转发请求头"),
+        breaks: "parent-known",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::FlagsWhole => {
+        id: "flags-whole",
+        label: ("Compares all flags at once", "把标志位当作整体比较"),
+        breaks: "sampled",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::WallDurations => {
+        id: "wall-durations",
+        label: ("Measures with the wall clock", "用日历时钟测量时长"),
+        breaks: "true-durations",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::DecidesAgain => {
+        id: "decides-again",
+        label: ("Every service decides for itself", "每个服务各自决定"),
+        settings: ["mode" = "sample"],
+        breaks: "sampled",
+        found_within_runs: 100,
+        example_seed: 0,
+    }
+    Variant::LateAlone => {
+        id: "late-alone",
+        label: ("Judges late spans by themselves", "单独判断迟到的跨度"),
+        settings: ["mode" = "sample"],
+        breaks: "one-decision",
+        found_within_runs: 1_000,
+        example_settings: ["ask_ms" = 400],
+        example_seed: 0,
+    }
 }
 
 built! {
-    "receive" {
-        Needed "arrival" Variant::QueueUntraced;
-        Wrong "forward" Variant::HeaderPassedOn;
-        Needed "job" Variant::ContextDropped;
-        Idle "twice" Variant::ReadsTwice;
-        Needed "bit" Variant::FlagsWhole;
-        Needed "clock" Variant::WallDurations;
+    rule "receive" {
+        line "arrival" => { role: Needed, if_left_out: Variant::QueueUntraced }
+        line "forward" => { role: Wrong, if_included: Variant::HeaderPassedOn }
+        line "job" => { role: Needed, if_left_out: Variant::ContextDropped }
+        line "twice" => { role: Idle, if_included: Variant::ReadsTwice }
+        line "bit" => { role: Needed, if_left_out: Variant::FlagsWhole }
+        line "clock" => { role: Needed, if_left_out: Variant::WallDurations }
     }
 }
 
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 13] = [
-    param!("mode", among [
-        "follow" "One request" "一个请求",
-        "sample" "Many requests" "许多请求",
-        "clocks" "Clocks that disagree" "不一致的时钟",
-    ], "follow", "About", "内容",
-        "What one trace shows, which traces are recorded when there are many, or what wrong clocks do to them.",
-        "一条调用链能显示什么；请求很多时记录哪些调用链；或者时钟不准会给它们带来什么。"),
+    param!("mode",
+        among [
+            "follow" => ("One request", "一个请求"),
+            "sample" => ("Many requests", "许多请求"),
+            "clocks" => ("Clocks that disagree", "不一致的时钟"),
+        ],
+        default: "follow",
+        label: ("About", "内容"),
+        help: (
+            "What one trace shows, which traces are recorded when there are many, or what wrong clocks do to them.",
+            "一条调用链能显示什么；请求很多时记录哪些调用链；或者时钟不准会给它们带来什么。",
+        )),
     param!("variant", variants VARIANTS,
-        "Leaves out one rule of tracing, so that you can see what it is for.",
-        "去掉追踪的一条规则，看看它为何存在。"),
-    param!(latency 1..=50, 5),
-    param!("database_ms", 1..=200 "ms", 16, "Database: work on a request", "数据库：处理一个请求",
-        "How long D works on each request of an order.",
-        "D 为订单处理每个请求所需的时间。"),
-    param!("report_ms", 1..=500 "ms", 100, "Database: work on a report", "数据库：处理一份报表",
-        "How long D works on a report. Everything else has to wait.",
-        "D 处理一份报表所需的时间，其他请求都得等待。"),
-    param!("percent", 1..=100 "%", 25, "Traces that are recorded", "记录的调用链",
-        "So many traces in a hundred are recorded.",
-        "每一百条调用链中记录多少条。"),
+        help: (
+            "Leaves out one rule of tracing, so that you can see what it is for.",
+            "去掉追踪的一条规则，看看它为何存在。",
+        )),
+    param!(latency 1..=50, default: 5),
+    param!("database_ms", 1..=200 "ms", default: 16,
+        label: ("Database: work on a request", "数据库：处理一个请求"),
+        help: ("How long D works on each request of an order.", "D 为订单处理每个请求所需的时间。")),
+    param!("report_ms", 1..=500 "ms", default: 100,
+        label: ("Database: work on a report", "数据库：处理一份报表"),
+        help: (
+            "How long D works on a report. Everything else has to wait.",
+            "D 处理一份报表所需的时间，其他请求都得等待。",
+        )),
+    param!("percent", 1..=100 "%", default: 25,
+        label: ("Traces that are recorded", "记录的调用链"),
+        help: ("So many traces in a hundred are recorded.", "每一百条调用链中记录多少条。")),
     param!("rule", built of RULES),
-    param!("collectors", among [
-        "one" "One" "一个",
-        "by-trace" "Two, by trace ID" "两个，按调用链编号分配",
-        "in-turn" "Two, in turn" "两个，轮流分配",
-    ], "one", "Collectors", "收集器",
-        "Where services send their spans. The stage shows only the traces at C.",
-        "各服务把跨度发往何处。舞台只显示 C 上的调用链。"),
-    param!("own_rates", flag, 0, "Separate sampling rates", "各用各的采样率",
-        "Each service decides by the trace ID. S records half as many traces as F, and D a fifth.",
-        "各服务根据调用链编号自行决定。S 的采样率是 F 的一半，D 是五分之一。"),
-    param!("slow_ms", 0..=1_000 "ms", 0, "Keep traces slower than", "保留慢调用链的阈值",
-        "The collector also keeps a trace if it has received a longer span. Zero turns this off.",
-        "收集器收到超过此时长的跨度时，也保留其调用链。零表示关闭。"),
-    param!("workers", 1..=4, 1, "Threads per service", "每个服务的线程数",
-        "A service works on this many requests at once. The others wait in its queue.",
-        "一个服务能同时处理的请求数，其余请求排队等待。"),
-    param!("ask_ms", 0..=5_000 "ms", 0, "Time between orders, mean", "订单的平均间隔",
-        "U orders at random times. Short intervals overload D. Zero turns this off.",
-        "U 在随机的时刻下单，间隔太短会使 D 过载。零表示关闭。"),
-    param!("tracestate", flag, 0, "Send the threshold", "发送采样阈值",
-        "Recorded calls carry the sampling threshold in a second header, tracestate.",
-        "被记录的调用通过另一个请求头 tracestate 携带采样阈值。"),
+    param!("collectors",
+        among [
+            "one" => ("One", "一个"),
+            "by-trace" => ("Two, by trace ID", "两个，按调用链编号分配"),
+            "in-turn" => ("Two, in turn", "两个，轮流分配"),
+        ],
+        default: "one",
+        label: ("Collectors", "收集器"),
+        help: (
+            "Where services send their spans. The stage shows only the traces at C.",
+            "各服务把跨度发往何处。舞台只显示 C 上的调用链。",
+        )),
+    param!("own_rates", flag, default: 0,
+        label: ("Separate sampling rates", "各用各的采样率"),
+        help: (
+            "Each service decides by the trace ID. S records half as many traces as F, and D a fifth.",
+            "各服务根据调用链编号自行决定。S 的采样率是 F 的一半，D 是五分之一。",
+        )),
+    param!("slow_ms", 0..=1_000 "ms", default: 0,
+        label: ("Keep traces slower than", "保留慢调用链的阈值"),
+        help: (
+            "The collector also keeps a trace if it has received a longer span. Zero turns this off.",
+            "收集器收到超过此时长的跨度时，也保留其调用链。零表示关闭。",
+        )),
+    param!("workers", 1..=4, default: 1,
+        label: ("Threads per service", "每个服务的线程数"),
+        help: (
+            "A service works on this many requests at once. The others wait in its queue.",
+            "一个服务能同时处理的请求数，其余请求排队等待。",
+        )),
+    param!("ask_ms", 0..=5_000 "ms", default: 0,
+        label: ("Time between orders, mean", "订单的平均间隔"),
+        help: (
+            "U orders at random times. Short intervals overload D. Zero turns this off.",
+            "U 在随机的时刻下单，间隔太短会使 D 过载。零表示关闭。",
+        )),
+    param!("tracestate", flag, default: 0,
+        label: ("Send the threshold", "发送采样阈值"),
+        help: (
+            "Recorded calls carry the sampling threshold in a second header, tracestate.",
+            "被记录的调用通过另一个请求头 tracestate 携带采样阈值。",
+        )),
 ];
 
 /// Whether only a share of all traces is recorded.
@@ -137,7 +205,7 @@ impl Lesson for TracingLesson {
             tracing.own_rates = chosen.is_on("own_rates");
             tracing.slow = Some(chosen.ms("slow_ms")).filter(|slow| *slow > Micros::ZERO);
         }
-        tracing.variants = kit::variants(params, &PARAMS, &Variant::ALL);
+        tracing.variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         tracing
     }
     /// Without sampling there is nothing to decide.

@@ -67,7 +67,7 @@ fn ended(records: &[Record<Tracing>], is: impl Fn(&Span) -> bool) -> Option<&Spa
 
 /// After a reader's own faults, the tree may lack the row that the card expects.
 fn row(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId, is_wait: bool) -> Option<Subject> {
-    seen.at_end(in_row(seen.world, from, to, is_wait).unwrap_or(HEADLINE))
+    seen.once_card_reached(in_row(seen.world, from, to, is_wait).unwrap_or(HEADLINE))
 }
 
 fn span_bar(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subject> {

@@ -18,22 +18,22 @@ const LONG: Micros = Micros::from_ms(40);
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Tracing>> {
     vec![
-        task!("network", ["mode" = "follow", "variant" = "none", "latency_ms" = 5], |world, step| {
+        task!("network", settings: ["mode" = "follow", "variant" = "none", "latency_ms" = 5], |world, step| {
             milestone known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             collects(step) && matches!(long_part(world), Some(Part::Network(..)))
                 => (|lang| long_part_words(world, lang.pick("between two services", "在两个服务之间"), lang));
         }),
-        task!("queue", ["mode" = "follow", "variant" = "none", "latency_ms" = 5, "database_ms" = 16], |world, step| {
+        task!("queue", settings: ["mode" = "follow", "variant" = "none", "latency_ms" = 5, "database_ms" = 16], |world, step| {
             milestone known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             collects(step) && matches!(long_part(world), Some(Part::Queue(_)))
                 => (|lang| long_part_words(world, lang.pick("in a queue", "是排队"), lang));
         }),
-        task!("hole", ["mode" = "follow", "variant" = "none"], |world, _, it: Holes| {
+        task!("hole", settings: ["mode" = "follow", "variant" = "none"], |world, _, it: Holes| {
             milestone !it.missing.is_empty() => ("C has a span, but not the one that caused it", "C 有某个跨度，却没有它的父跨度");
             it.is_any_permanent(world) => ("the missing span is lost for good", "缺少的跨度已永远丢失");
         }),
-        task!("break-job", ["mode" = "follow", "variant" = "context-dropped"], breaks "one-trace"),
-        task!("error-unseen", ["mode" = "sample", "variant" = "none", "percent" = 25], |world, step, it: Progress| {
+        task!("break-job", settings: ["mode" = "follow", "variant" = "context-dropped"], breaks "one-trace"),
+        task!("error-unseen", settings: ["mode" = "sample", "variant" = "none", "percent" = 25], |world, step, it: Progress| {
             milestone once begins_unrecorded(step)
                 => ("F leaves an order unrecorded", "F 不记录某个订单");
             fails_unrecorded(step) => (
@@ -41,29 +41,29 @@ pub fn tasks() -> Vec<Task<Tracing>> {
                 failures(world), it.recorded_failures
             );
         }),
-        task!("break-late", ["mode" = "sample", "variant" = "late-alone", "percent" = 25], breaks "one-decision"),
-        task!("early", ["mode" = "clocks", "variant" = "none"], |world, step| {
+        task!("break-late", settings: ["mode" = "sample", "variant" = "late-alone", "percent" = 25], breaks "one-decision"),
+        task!("early", settings: ["mode" = "clocks", "variant" = "none"], |world, step| {
             milestone known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             collects(step) && begins_early(world) => ("S's bar begins before O's call", "S 的横条在 O 的调用之前开始");
         }),
-        task!("looks-right", ["mode" = "clocks", "variant" = "none"], |world, _| {
+        task!("looks-right", settings: ["mode" = "clocks", "variant" = "none"], |world, _| {
             known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             fits(world) => ("S's bar fits into O's call", "S 的横条位于 O 的调用之内");
             may_be_off(world) && is_off(world) => ("it is 20 ms or more from its true place", "它偏离真实位置至少 20 ms");
         }),
-        task!("break-clock", ["mode" = "clocks", "variant" = "wall-durations"], breaks "true-durations"),
-        task!("break-decision", ["mode" = "sample", "variant" = "decides-again", "percent" = 25], breaks "sampled"),
-        task!("break-queue", ["mode" = "follow", "variant" = "queue-untraced"], breaks "from-arrival"),
-        task!("torn", ["mode" = "sample", "variant" = "none", "collectors" = "in-turn"], |world, _| {
+        task!("break-clock", settings: ["mode" = "clocks", "variant" = "wall-durations"], breaks "true-durations"),
+        task!("break-decision", settings: ["mode" = "sample", "variant" = "decides-again", "percent" = 25], breaks "sampled"),
+        task!("break-queue", settings: ["mode" = "follow", "variant" = "queue-untraced"], breaks "from-arrival"),
+        task!("torn", settings: ["mode" = "sample", "variant" = "none", "collectors" = "in-turn"], |world, _| {
             milestone !stored(world).is_empty() => ("C has spans of a recorded trace", "C 有某条被记录的调用链的跨度");
             is_torn(world) => ("C2 has spans of the same trace", "C2 有同一条调用链的跨度");
         }),
-        task!("wrongly-healed", ["mode" = "clocks", "variant" = "none"], |world, _, it: Progress| {
+        task!("wrongly-healed", settings: ["mode" = "clocks", "variant" = "none"], |world, _, it: Progress| {
             are_clocks_right(world, it.clock_set_at) => ("every clock has been right since the order began", "从订单开始起，所有时钟都准");
             milestone adjusts(world) => ("C is told to move spans (offered once it has an error)", "让 C 移动跨度（它收到错误后才有此选项）");
             adjusts(world) && is_moved(world) => ("a bar has moved by 20 ms or more", "一根横条移动了至少 20 ms");
         }),
-        task!("build-receive", ["rule" = "receive", "mode" = "follow", "variant" = "none"], |_, step| {
+        task!("build-receive", settings: ["rule" = "receive", "mode" = "follow", "variant" = "none"], |_, step| {
             answers(step).any(|(.., reply)| reply.is_some_and(|reply| reply.ok)) => ("a request of the user succeeds", "用户的一个请求成功");
         }),
     ]
@@ -73,17 +73,17 @@ pub fn tasks() -> Vec<Task<Tracing>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Tracing>> {
     vec![
-        mistake!("longest-is-slowest", "order", [], |world, _| is_longest_span_misleading(world)),
-        mistake!("time-is-enough", "two-orders", [], |world, _| has_two_traces_at_database(world)),
-        mistake!("answered-is-over", "order", [], |world, step| {
+        mistake!("longest-is-slowest", script: "order", settings: [], |world, _| is_longest_span_misleading(world)),
+        mistake!("time-is-enough", script: "two-orders", settings: [], |world, _| has_two_traces_at_database(world)),
+        mistake!("answered-is-over", script: "order", settings: [], |world, step| {
             wishes(world).is_empty() && consumer_ends(step)
         }),
-        mistake!("errors-are-there", "error-unseen", ["mode" = "sample"], solves "error-unseen"),
-        mistake!("fits-is-right", "looks-right", ["mode" = "clocks"], solves "looks-right"),
-        mistake!("skew-spoils-durations", "early", ["mode" = "clocks"], |world, _| {
+        mistake!("errors-are-there", script: "error-unseen", settings: ["mode" = "sample"], solves "error-unseen"),
+        mistake!("fits-is-right", script: "looks-right", settings: ["mode" = "clocks"], solves "looks-right"),
+        mistake!("skew-spoils-durations", script: "early", settings: ["mode" = "clocks"], |world, _| {
             begins_early(world) && known_slowest(world) == Some((Part::Work(DATABASE), world.protocol().work[DATABASE.index()]))
         }),
-        mistake!("take-turns", "torn", ["mode" = "sample", "collectors" = "in-turn"], solves "torn"),
+        mistake!("take-turns", script: "torn", settings: ["mode" = "sample", "collectors" = "in-turn"], solves "torn"),
     ]
 }
 

@@ -191,14 +191,32 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         context => with(verb, context.map(|context| context.trace)),
     };
     kit::messages! { wanted, match message {
-        Request(it) => Client Asks "R" "receive" {label(asked(it.ask, lang), it)}, {call(it, lang)};
-        Job(it) => Control Asks "J" "receive" {label(lang.pick("job", "任务"), it)}, ("job: {}", "后台任务：{}", call(it, lang));
-        Answer { ok: true, .. } => Client Answers "ok" "call_ended" ("answer: done", "答复：完成"), ("done", "完成");
-        Answer { .. } => Client Answers "E" "call_ended" ("answer", "答复") + {(say!(lang, "error", "出错"), FAILED)}, ("error", "出错");
+        Request(it) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "receive",
+            label: {label(asked(it.ask, lang), it)},
+            description: {call(it, lang)},
+        }
+        Job(it) => {
+            kind: Control, exchange: Asks, letters: "J", handler: "receive",
+            label: {label(lang.pick("job", "任务"), it)},
+            description: ("job: {}", "后台任务：{}", call(it, lang)),
+        }
+        Answer { ok: true, .. } => {
+            kind: Client, exchange: Answers, letters: "ok", handler: "call_ended",
+            label: ("answer: done", "答复：完成"),
+            description: ("done", "完成"),
+        }
+        Answer { .. } => {
+            kind: Client, exchange: Answers, letters: "E", handler: "call_ended",
+            label: ("answer", "答复"), badge: (say!(lang, "error", "出错"), FAILED),
+            description: ("error", "出错"),
+        }
         // One batch can hold spans of several traces.
-        Spans(all) => Data Asks "sp" "collect"
-            {with(lang.pick("spans", "跨度"), all.first().map(|it| it.trace).filter(|trace| all.iter().all(|it| it.trace == *trace)))},
-            ("{} spans that have ended", "{} 个已结束的跨度", all.len());
+        Spans(all) => {
+            kind: Data, exchange: Asks, letters: "sp", handler: "collect",
+            label: {with(lang.pick("spans", "跨度"), all.first().map(|it| it.trace).filter(|trace| all.iter().all(|it| it.trace == *trace)))},
+            description: ("{} spans that have ended", "{} 个已结束的跨度", all.len()),
+        }
     }}
 }
 
@@ -215,30 +233,79 @@ pub fn note(note: &Note, world: Option<&World<Tracing>>, lang: Lang) -> NoteRow 
     };
     kit::notes! { world, lang, match note {
         // What is not recorded ends without a note, so it begins no band.
-        Began { context, parent: None, .. } if !is_recorded(context) => Minor
-            ("begins a trace that it does not record", "开始一条调用链，但不记录它"), moment "unrecorded" "不记录";
-        Began { context, .. } if !is_recorded(context) => Detail ("does not record {}", "不记录{}", span(context));
-        Began { parent: None, .. } => Minor ("begins to record a new trace", "开始记录一条新的调用链"),
-            moment "new trace" "新调用链", begins ("has a request", "收到请求") {tint(ORDERS)};
-        Began { context, kind: Kind::Client, .. } => Detail ("makes a call as {}", "发起调用，记作{}", span(context)),
-            begins ("awaits an answer", "等待答复") {Tint::NEUTRAL};
-        Began { context, kind: Kind::Producer, .. } => Detail ("hands over a job as {}", "交付后台任务，记作{}", span(context));
-        Began { context, .. } => Detail ("begins {}", "开始{}", span(context)), begins ("has a request", "收到请求") {tint(ORDERS)};
-        Ended { span } if span.failed && span.kind == Kind::Client => Minor
-            ("records that its call failed after {}", "记下自己的调用在 {} 后失败", time(span.took)), moment "error" "出错", ends state;
-        Ended { span } if span.failed => Major
-            ("records an error for the {} after {}", "记下{}在 {} 后出错", asked(span.ask, lang), time(span.took)), moment "error" "出错", ends state;
-        Ended { span } if span.queued > Micros::ZERO => Minor
-            ("records that the {} waited {} in its queue", "记下{}在自己这里排队了 {}", asked(span.ask, lang), time(span.queued)), ends state;
-        Ended { span } if span.kind == Kind::Client && span.took > LONG_CALL => Minor
-            ("records a long call of {}", "记下一次长达 {} 的调用", time(span.took)), ends state;
-        Ended { span } if span.service == FRONT && span.kind == Kind::Server => Minor
-            ("records {1} for the whole {0}", "记下整个{0}用时 {1}", asked(span.ask, lang), time(span.took)), ends state;
-        Ended { span } if span.kind == Kind::Consumer => Major ("finishes a job and records its span", "完成后台任务并记下它的跨度"), ends state;
-        Ended { span } => Detail ("ends span {} after {}", "结束跨度 {}，用时 {}", short_span(span.id), time(span.took)), ends state;
-        Decided { failed: true, .. } => Major ("keeps a trace because it has an error", "保留一条含有错误的调用链"), moment "kept" "保留";
-        Decided { trace, keep: true, .. } => Detail ("keeps trace {}", "保留调用链 {}", short(*trace)), moment "kept" "保留";
-        Decided { trace, .. } => Detail ("drops trace {}", "舍弃调用链 {}", short(*trace)), moment "deleted" "删除";
+        Began { context, parent: None, .. } if !is_recorded(context) => {
+            rank: Minor, text: ("begins a trace that it does not record", "开始一条调用链，但不记录它"),
+            history_label: ("unrecorded", "不记录"),
+        }
+        Began { context, .. } if !is_recorded(context) => {
+            rank: Detail, text: ("does not record {}", "不记录{}", span(context)),
+        }
+        Began { parent: None, .. } => {
+            rank: Minor, text: ("begins to record a new trace", "开始记录一条新的调用链"),
+            history_label: ("new trace", "新调用链"), begins_state: ("has a request", "收到请求"), tint: tint(ORDERS),
+        }
+        Began { context, kind: Kind::Client, .. } => {
+            rank: Detail, text: ("makes a call as {}", "发起调用，记作{}", span(context)),
+            begins_state: ("awaits an answer", "等待答复"), tint: Tint::NEUTRAL,
+        }
+        Began { context, kind: Kind::Producer, .. } => {
+            rank: Detail, text: ("hands over a job as {}", "交付后台任务，记作{}", span(context)),
+        }
+        Began { context, .. } => {
+            rank: Detail, text: ("begins {}", "开始{}", span(context)),
+            begins_state: ("has a request", "收到请求"), tint: tint(ORDERS),
+        }
+        Ended { span } if span.failed && span.kind == Kind::Client => {
+            rank: Minor, text: ("records that its call failed after {}", "记下自己的调用在 {} 后失败", time(span.took)),
+            history_label: ("error", "出错"), ends_state: true,
+        }
+        Ended { span } if span.failed => {
+            rank: Major,
+            text: (
+                "records an error for the {} after {}",
+                "记下{}在 {} 后出错",
+                asked(span.ask, lang), time(span.took),
+            ),
+            history_label: ("error", "出错"), ends_state: true,
+        }
+        Ended { span } if span.queued > Micros::ZERO => {
+            rank: Minor,
+            text: (
+                "records that the {} waited {} in its queue",
+                "记下{}在自己这里排队了 {}",
+                asked(span.ask, lang), time(span.queued),
+            ),
+            ends_state: true,
+        }
+        Ended { span } if span.kind == Kind::Client && span.took > LONG_CALL => {
+            rank: Minor, text: ("records a long call of {}", "记下一次长达 {} 的调用", time(span.took)),
+            ends_state: true,
+        }
+        Ended { span } if span.service == FRONT && span.kind == Kind::Server => {
+            rank: Minor,
+            text: ("records {1} for the whole {0}", "记下整个{0}用时 {1}", asked(span.ask, lang), time(span.took)),
+            ends_state: true,
+        }
+        Ended { span } if span.kind == Kind::Consumer => {
+            rank: Major, text: ("finishes a job and records its span", "完成后台任务并记下它的跨度"),
+            ends_state: true,
+        }
+        Ended { span } => {
+            rank: Detail, text: ("ends span {} after {}", "结束跨度 {}，用时 {}", short_span(span.id), time(span.took)),
+            ends_state: true,
+        }
+        Decided { failed: true, .. } => {
+            rank: Major, text: ("keeps a trace because it has an error", "保留一条含有错误的调用链"),
+            history_label: ("kept", "保留"),
+        }
+        Decided { trace, keep: true, .. } => {
+            rank: Detail, text: ("keeps trace {}", "保留调用链 {}", short(*trace)),
+            history_label: ("kept", "保留"),
+        }
+        Decided { trace, .. } => {
+            rank: Detail, text: ("drops trace {}", "舍弃调用链 {}", short(*trace)),
+            history_label: ("deleted", "删除"),
+        }
     }}
 }
 

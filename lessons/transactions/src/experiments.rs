@@ -147,12 +147,17 @@ fn compensations(params: &Params, p: f64) -> Option<f64> {
 }
 
 #[rustfmt::skip]
-static BANKS: [Param; 1] = [param!("nodes", 2..=5, 3, "Banks", "银行数", "Every bank takes part.", "每家银行都参与。")];
+static BANKS: [Param; 1] = [param!("nodes", 2..=5, default: 3,
+    label: ("Banks", "银行数"),
+    help: ("Every bank takes part.", "每家银行都参与。"))];
 #[rustfmt::skip]
-static STEPS: [Param; 1] = [param!("nodes", 2..=5, 5, "Steps", "步骤数", "Each bank takes one step.", "每家银行执行一步。")];
+static STEPS: [Param; 1] = [param!("nodes", 2..=5, default: 5,
+    label: ("Steps", "步骤数"),
+    help: ("Each bank takes one step.", "每家银行执行一步。"))];
 #[rustfmt::skip]
-static DELAY: [Param; 1] = [param!("latency_ms", 1..=1_000 "ms", 20, "Message delay, mean", "消息平均延迟",
-    "Delays are exponentially distributed.", "延迟服从指数分布。")];
+static DELAY: [Param; 1] = [param!("latency_ms", 1..=1_000 "ms", default: 20,
+    label: ("Message delay, mean", "消息平均延迟"),
+    help: ("Delays are exponentially distributed.", "延迟服从指数分布。"))];
 
 /// The number of banks or steps.
 fn n(params: &Params) -> f64 {

@@ -16,73 +16,140 @@ static ABOUT: About = About {
 };
 
 broken! {
-    correct "Correct" "正确的算法";
-    "coordinator-no-log" "Decision in memory only" "决定只在内存里"
-        [] breaks "atomic" in 100, shown ["help" = "off"] by 1;
-    "vote-forgotten" "Promise in memory only" "承诺只在内存里"
-        [] breaks "money" in 100, shown [] by 1;
-    "majority-commits" "A majority is enough" "过半同意就提交"
-        [] breaks "all-yes" in 100, shown [] by 1;
-    "doubt-aborts" "A bank in doubt gives up" "存疑的银行自行中止"
-        [] breaks "atomic" in 100, shown [] by 1;
-    "unnumbered-decision" "Decisions without a number" "决定不带事务编号"
-        [] breaks "atomic" in 100, shown [] by 1;
-    "timeout-decides" "A timeout decides" "超时就自行决定"
-        ["mode" = "3pc"] breaks "atomic" in 200, shown [] by 1;
-    "undo-twice" "Compensates twice" "重复补偿"
-        ["mode" = "saga"] breaks "money" in 100, shown [] by 1;
-    "no-tombstone" "No tombstone" "不留墓碑"
-        ["mode" = "saga", "latency_ms" = 400, "step_ms" = 10] breaks "money" in 200, shown ["latency_ms" = 20] by 28;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::CoordinatorNoLog => {
+        id: "coordinator-no-log",
+        label: ("Decision in memory only", "决定只在内存里"),
+        breaks: "atomic",
+        found_within_runs: 100,
+        example_settings: ["help" = "off"],
+        example_seed: 1,
+    }
+    Variant::VoteForgotten => {
+        id: "vote-forgotten",
+        label: ("Promise in memory only", "承诺只在内存里"),
+        breaks: "money",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::MajorityCommits => {
+        id: "majority-commits",
+        label: ("A majority is enough", "过半同意就提交"),
+        breaks: "all-yes",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::DoubtAborts => {
+        id: "doubt-aborts",
+        label: ("A bank in doubt gives up", "存疑的银行自行中止"),
+        breaks: "atomic",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::UnnumberedDecision => {
+        id: "unnumbered-decision",
+        label: ("Decisions without a number", "决定不带事务编号"),
+        breaks: "atomic",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::TimeoutDecides => {
+        id: "timeout-decides",
+        label: ("A timeout decides", "超时就自行决定"),
+        settings: ["mode" = "3pc"],
+        breaks: "atomic",
+        found_within_runs: 200,
+        example_seed: 1,
+    }
+    Variant::UndoTwice => {
+        id: "undo-twice",
+        label: ("Compensates twice", "重复补偿"),
+        settings: ["mode" = "saga"],
+        breaks: "money",
+        found_within_runs: 100,
+        example_seed: 1,
+    }
+    Variant::NoTombstone => {
+        id: "no-tombstone",
+        label: ("No tombstone", "不留墓碑"),
+        settings: ["mode" = "saga", "latency_ms" = 400, "step_ms" = 10],
+        breaks: "money",
+        found_within_runs: 200,
+        example_settings: ["latency_ms" = 20],
+        example_seed: 28,
+    }
 }
 
 built! {
-    "commit" in ["latency_ms" = 400, "doubt_ms" = 50] {
-        Needed "all" Variant::MajorityCommits;
-        Needed "record" Variant::CoordinatorNoLog;
-        Wrong "timeout" Variant::DoubtAborts;
-        Needed "promise" Variant::VoteForgotten;
-        Idle "funds" Variant::FundsRechecked;
-        Needed "help" Variant::HelpUnrecorded;
-        Needed "number" Variant::UnnumberedDecision;
+    rule "commit", search_settings: ["latency_ms" = 400, "doubt_ms" = 50] {
+        line "all" => { role: Needed, if_left_out: Variant::MajorityCommits }
+        line "record" => { role: Needed, if_left_out: Variant::CoordinatorNoLog }
+        line "timeout" => { role: Wrong, if_included: Variant::DoubtAborts }
+        line "promise" => { role: Needed, if_left_out: Variant::VoteForgotten }
+        line "funds" => { role: Idle, if_included: Variant::FundsRechecked }
+        line "help" => { role: Needed, if_left_out: Variant::HelpUnrecorded }
+        line "number" => { role: Needed, if_left_out: Variant::UnnumberedDecision }
     }
-    "undo" in ["latency_ms" = 400, "step_ms" = 10] {
-        Wrong "refund" Variant::RefundsUnknown;
-        Needed "once" Variant::UndoTwice;
-        Idle "sender" Variant::SenderChecked;
-        Needed "tombstone" Variant::NoTombstone;
+    rule "undo", search_settings: ["latency_ms" = 400, "step_ms" = 10] {
+        line "refund" => { role: Wrong, if_included: Variant::RefundsUnknown }
+        line "once" => { role: Needed, if_left_out: Variant::UndoTwice }
+        line "sender" => { role: Idle, if_included: Variant::SenderChecked }
+        line "tombstone" => { role: Needed, if_left_out: Variant::NoTombstone }
     }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 11] = [
-    param!("mode", among [
-        "2pc" "Two-phase commit" "两阶段提交",
-        "3pc" "Three-phase commit" "三阶段提交",
-        "saga" "Saga" "Saga",
-    ], "2pc", "Protocol", "协议",
-        "The commit protocols lock accounts. A saga books at once and compensates later.",
-        "提交协议会锁住账户；Saga 立即记账，失败后再补偿。"),
-    param!("nodes", 2..=5, 3, "Banks", "银行数",
-        "Each bank has one account, which starts at 100.", "每家银行有一个账户，初始余额为 100。"),
+    param!("mode",
+        among [
+            "2pc" => ("Two-phase commit", "两阶段提交"),
+            "3pc" => ("Three-phase commit", "三阶段提交"),
+            "saga" => ("Saga", "Saga"),
+        ],
+        default: "2pc",
+        label: ("Protocol", "协议"),
+        help: (
+            "The commit protocols lock accounts. A saga books at once and compensates later.",
+            "提交协议会锁住账户；Saga 立即记账，失败后再补偿。",
+        )),
+    param!("nodes", 2..=5, default: 3,
+        label: ("Banks", "银行数"),
+        help: ("Each bank has one account, which starts at 100.", "每家银行有一个账户，初始余额为 100。")),
     param!("variant", variants VARIANTS,
-        "Breaks one rule to show its purpose.", "破坏一条规则，看看它的作用。"),
-    param!("clients", 1..=2, 2, "Clients", "客户端数",
-        "A second client can act during a transfer.", "第二个客户端可以在转账期间发出请求。"),
-    param!("help", flag, 1, "Banks help each other", "银行互相询问",
-        "Two-phase commit: a bank in doubt also asks the other banks.", "两阶段提交：存疑的银行也询问其他银行。"),
-    param!("presume", flag, 1, "Presumed abort", "假定中止",
-        "The coordinator neither records an abort nor waits for acknowledgements.", "协调者不记录中止，也不等待确认。"),
-    param!("order", among [
-        "debits-first" "Debits first" "先扣款",
-        "credits-first" "Credits first" "先入账",
-    ], "debits-first", "Order of steps", "步骤顺序",
-        "Saga: an early credit can be spent before its compensation.", "Saga：先入账的钱可能在补偿之前被花掉。"),
-    param!(latency 1..=1_000, 20),
-    param!("doubt_ms", 50..=5_000 "ms", 300, "A bank in doubt asks after", "存疑多久后询问",
-        "Two-phase commit: the time from the vote to the first inquiry.", "两阶段提交：从投票到第一次询问的时间。"),
-    param!("step_ms", 10..=5_000 "ms", 160, "Timeout of a step", "步骤的超时时间",
-        "Saga: the third timeout starts the compensations. For a short timeout, the story speeds up the links.",
-        "Saga：第三次超时后开始补偿。超时时间太短时，故事会先加快链路。"),
+        help: ("Breaks one rule to show its purpose.", "破坏一条规则，看看它的作用。")),
+    param!("clients", 1..=2, default: 2,
+        label: ("Clients", "客户端数"),
+        help: ("A second client can act during a transfer.", "第二个客户端可以在转账期间发出请求。")),
+    param!("help", flag, default: 1,
+        label: ("Banks help each other", "银行互相询问"),
+        help: (
+            "Two-phase commit: a bank in doubt also asks the other banks.",
+            "两阶段提交：存疑的银行也询问其他银行。",
+        )),
+    param!("presume", flag, default: 1,
+        label: ("Presumed abort", "假定中止"),
+        help: (
+            "The coordinator neither records an abort nor waits for acknowledgements.",
+            "协调者不记录中止，也不等待确认。",
+        )),
+    param!("order",
+        among ["debits-first" => ("Debits first", "先扣款"), "credits-first" => ("Credits first", "先入账")],
+        default: "debits-first",
+        label: ("Order of steps", "步骤顺序"),
+        help: ("Saga: an early credit can be spent before its compensation.", "Saga：先入账的钱可能在补偿之前被花掉。")),
+    param!(latency 1..=1_000, default: 20),
+    param!("doubt_ms", 50..=5_000 "ms", default: 300,
+        label: ("A bank in doubt asks after", "存疑多久后询问"),
+        help: (
+            "Two-phase commit: the time from the vote to the first inquiry.",
+            "两阶段提交：从投票到第一次询问的时间。",
+        )),
+    param!("step_ms", 10..=5_000 "ms", default: 160,
+        label: ("Timeout of a step", "步骤的超时时间"),
+        help: (
+            "Saga: the third timeout starts the compensations. For a short timeout, the story speeds up the links.",
+            "Saga：第三次超时后开始补偿。超时时间太短时，故事会先加快链路。",
+        )),
     param!("rule", built of RULES),
 ];
 
@@ -122,7 +189,7 @@ impl Lesson for This {
             delay_max: latency + latency,
             doubt: chosen.ms("doubt_ms"),
             step_timeout: chosen.ms("step_ms"),
-            variants: kit::variants(params, &PARAMS, &Variant::ALL),
+            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
 
@@ -137,7 +204,7 @@ impl Lesson for This {
 
     /// Each variant belongs to one protocol.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = match Variant::ALL.get(value as usize).filter(|_| key == "variant") {
+        let mode = match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
             None | Some(Variant::None) => return true,
             Some(Variant::TimeoutDecides) => Mode::ThreePhase,
             Some(Variant::UndoTwice | Variant::NoTombstone) => Mode::Saga,

@@ -94,7 +94,7 @@ fn of_banks_in(seen: &Seen<'_, Transactions>, state: State, name: &'static str) 
 
 /// A fact of all banks, at the card.
 fn bank_facts(seen: &Seen<'_, Transactions>, name: &'static str) -> Option<Subject> {
-    seen.at_end(of_banks(seen, name))
+    seen.once_card_reached(of_banks(seen, name))
 }
 
 fn progress(seen: &Seen<'_, Transactions>) -> Subject {

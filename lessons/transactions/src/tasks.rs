@@ -14,11 +14,11 @@ use kit::{answers, checklist, mistake, noted, on_note, restarted, task, when, wh
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Transactions>> {
     vec![
-        task!("block", ["variant" = "none", "mode" = "2pc"], |world, _| {
+        task!("block", settings: ["variant" = "none", "mode" = "2pc"], |world, _| {
             all_locked(world) => ("every bank is in doubt: {} of {}", "所有银行都在存疑：{} / {}", locks(world), world.protocol().banks);
             lasts Micros::from_s(10);
         }),
-        task!("free-them", ["variant" = "none", "mode" = "2pc", "help" = "on"], |world, step| {
+        task!("free-them", settings: ["variant" = "none", "mode" = "2pc", "help" = "on"], |world, step| {
             coordinator_is_down(world) => ("T is down", "T 已宕机");
             locks(world) == 0
                 => ("no account is locked: {0} of {1} locked", "没有账户被锁：{1} 个中现有 {0} 个被锁", locks(world), world.protocol().banks);
@@ -26,25 +26,25 @@ pub fn tasks() -> Vec<Task<Transactions>> {
                 => ("while T is down, a bank learns the outcome from another", "T 宕机期间，一家银行从另一家得知结果");
             helped(world, step).is_some() => ("the last lock is released in that way", "最后一把锁也以这种方式释放");
         }),
-        task!("commit-unseen", ["variant" = "none", "mode" = "2pc"], |world, step| {
+        task!("commit-unseen", settings: ["variant" = "none", "mode" = "2pc"], |world, step| {
             milestone has_coordinator_committed(world) => ("T commits a client's latest transfer", "T 提交了客户端最近的一笔转账");
             gives_up_on_commit(world, step) => ("the client then gives up on that transfer", "随后客户端放弃了这笔转账");
         }),
-        task!("split", ["variant" = "none", "mode" = "3pc"], |world, step| {
+        task!("split", settings: ["variant" = "none", "mode" = "3pc"], |world, step| {
             milestone has_bank_committed(world) => ("a bank commits a transaction", "一家银行提交了某个事务");
             both(world, step).is_some() => ("another bank aborts the same one", "另一家银行中止了同一个事务");
         }),
-        task!("half", ["variant" = "none", "mode" = "saga"], |world, step| {
+        task!("half", settings: ["variant" = "none", "mode" = "saga"], |world, step| {
             milestone pending(world) != 0 => ("a saga has booked only some of its steps", "一个 Saga 只完成了部分步骤");
             half_seen(world, step).is_some() => ("an audit reports a wrong total", "对账得到错误的总额");
         }),
-        task!("break-log", ["variant" = "coordinator-no-log", "mode" = "2pc", "help" = "off"], breaks "atomic"),
-        task!("break-vote", ["variant" = "vote-forgotten", "mode" = "2pc"], breaks "money"),
-        task!("break-timeout", ["variant" = "timeout-decides", "mode" = "3pc"], breaks "atomic"),
-        task!("break-twice", ["variant" = "undo-twice", "mode" = "saga"], breaks "money"),
-        task!("break-tombstone", ["variant" = "no-tombstone", "mode" = "saga"], breaks "money"),
-        task!("build-commit", ["rule" = "commit", "variant" = "none", "mode" = "2pc"], transfer_succeeds()),
-        task!("build-undo", ["rule" = "undo", "variant" = "none", "mode" = "saga"], transfer_succeeds()),
+        task!("break-log", settings: ["variant" = "coordinator-no-log", "mode" = "2pc", "help" = "off"], breaks "atomic"),
+        task!("break-vote", settings: ["variant" = "vote-forgotten", "mode" = "2pc"], breaks "money"),
+        task!("break-timeout", settings: ["variant" = "timeout-decides", "mode" = "3pc"], breaks "atomic"),
+        task!("break-twice", settings: ["variant" = "undo-twice", "mode" = "saga"], breaks "money"),
+        task!("break-tombstone", settings: ["variant" = "no-tombstone", "mode" = "saga"], breaks "money"),
+        task!("build-commit", settings: ["rule" = "commit", "variant" = "none", "mode" = "2pc"], transfer_succeeds()),
+        task!("build-undo", settings: ["rule" = "undo", "variant" = "none", "mode" = "saga"], transfer_succeeds()),
     ]
 }
 
@@ -57,15 +57,15 @@ fn transfer_succeeds() -> impl Monitor<Transactions> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Transactions>> {
     vec![
-        mistake!("time-out", "variant.doubt-aborts", [], |world, step| helped(world, step).is_some()),
-        mistake!("no-answer", "commit-unseen", [], solves "commit-unseen"),
-        mistake!("majority", "variant.majority-commits", [], |_, step| tells(step, Reply::Aborted(Reason::Funds))),
-        mistake!("roll-back", "break-vote", [], when_remembered(booked_after_restart)),
-        mistake!("all-done", "build-commit", [], |world, step| tells(step, Reply::Committed) && all_locked(world)),
-        mistake!("constant-sum", "build-commit", [], |world, _| balances(world) != capital(world)),
-        mistake!("third-phase", "split", ["mode" = "3pc"], solves "split"),
-        mistake!("isolated", "half", ["mode" = "saga"], solves "half"),
-        mistake!("restores", "spent", ["mode" = "saga", "order" = "credits-first"], when::<Transactions>(on_note!(Note::Overdrawn))),
+        mistake!("time-out", script: "variant.doubt-aborts", settings: [], |world, step| helped(world, step).is_some()),
+        mistake!("no-answer", script: "commit-unseen", settings: [], solves "commit-unseen"),
+        mistake!("majority", script: "variant.majority-commits", settings: [], |_, step| tells(step, Reply::Aborted(Reason::Funds))),
+        mistake!("roll-back", script: "break-vote", settings: [], when_remembered(booked_after_restart)),
+        mistake!("all-done", script: "build-commit", settings: [], |world, step| tells(step, Reply::Committed) && all_locked(world)),
+        mistake!("constant-sum", script: "build-commit", settings: [], |world, _| balances(world) != capital(world)),
+        mistake!("third-phase", script: "split", settings: ["mode" = "3pc"], solves "split"),
+        mistake!("isolated", script: "half", settings: ["mode" = "saga"], solves "half"),
+        mistake!("restores", script: "spent", settings: ["mode" = "saga", "order" = "credits-first"], when::<Transactions>(on_note!(Note::Overdrawn))),
     ]
 }
 

@@ -94,35 +94,114 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use {Body::*, Reply::*, Request::*};
     let (body, lang) = (message.body, wanted.lang());
     let mut row = kit::messages! { wanted, match body {
-        Ask(it @ Move(amount, from, to)) => Client Asks "R" "on_ask"
-            ("B{from} pays {amount} to B{to}", "B{from} 转 {amount} 给 B{to}"), {This::request(&it, lang)};
-        Ask(it @ Share(amount, from)) => Client Asks "R" "on_ask"
-            ("B{from} pays out {amount}", "B{from} 转出 {amount}"), {This::request(&it, lang)};
-        Ask(it) => Client Asks "R" "on_ask" ("audit: the sum?", "对账：总额？"), {This::request(&it, lang)};
-        Answer(Committed) => Client Answers "r" "on_answer" ("paid", "已转账"), {This::reply(&Committed, lang)};
-        Answer(it @ Aborted(_)) => Client Answers "r" "on_answer" ("not paid", "未转账"), {This::reply(&it, lang)};
-        Answer(it @ Sum(sum)) => Client Answers "r" "on_answer" ("the sum is {sum}", "总额是 {sum}"), {This::reply(&it, lang)};
-        Prepare(delta, _) => Vote Asks "P" "on_prepare" ("prepare {delta:+}", "准备 {delta:+}"),
-            ("prepare to book {delta:+}", "准备记账 {delta:+}");
-        Yes(balance) => Vote Answers "Y" "on_yes" ("vote: yes", "同意"), ("yes; balance {balance}", "同意；余额 {balance}");
-        No(why) => Vote Answers "N" "on_no" ("refused", "拒绝"), ("no: {}", "拒绝：{}", reason(why, lang));
-        Commit => Control Asks "C" "on_decision" ("commit", "提交");
-        Abort => Control Asks "X" "on_decision" ("abort", "中止");
-        Ack => Control Acks "A" "on_ack" ("acknowledged", "确认"), ("decision received", "已收到决定");
-        Inquire => Data Asks "Q" "on_inquire" ("outcome?", "结果？"), ("what is the outcome?", "结果是什么？");
-        Help => Data Asks "H" "on_help" ("do you know?", "你知道结果吗？"), ("what is the outcome?", "结果是什么？");
-        PreCommit => Data Asks "K" "on_pre_commit" ("pre-commit", "预提交");
-        PreAck => Data Acks "k" "on_pre_ack" ("noted", "已记下"), ("pre-committed", "已预提交");
-        Poll => Vote Asks "S" "on_poll" ("your state?", "你的状态？"), ("what is your state?", "你的状态是什么？");
-        Undecided(state, has_restarted) => Vote Answers "s" "on_state"
-            {if state == State::PreCommitted { say!(lang, "have pre-commit", "已预提交") } else { say!(lang, "only promised", "仅已承诺") }},
-            {[record(state, lang), if has_restarted { lang.pick(", then restarted", "，之后重启过") } else { "" }].concat()};
-        Step(delta) => Data Asks "D" "on_step" ("book {delta:+}", "记账 {delta:+}");
-        Done => Data Answers "d" "on_done" ("booked", "已记账"), ("done", "已执行");
-        Undo(delta) => Control Asks "U" "on_undo" ("undo the {delta:+}", "补偿：抵消 {delta:+}"), ("compensate {delta:+}", "补偿 {delta:+}");
-        Undone => Control Answers "u" "undo_before" ("undone", "已补偿");
-        Read => Vote Asks "B" "bank::receive" ("balance?", "余额？"), ("what is your balance?", "余额是多少？");
-        Balance(balance) => Vote Answers "b" "on_yes" ("balance {balance}", "余额 {balance}");
+        Ask(it @ Move(amount, from, to)) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "on_ask",
+            label: ("B{from} pays {amount} to B{to}", "B{from} 转 {amount} 给 B{to}"),
+            description: {This::request(&it, lang)},
+        }
+        Ask(it @ Share(amount, from)) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "on_ask",
+            label: ("B{from} pays out {amount}", "B{from} 转出 {amount}"),
+            description: {This::request(&it, lang)},
+        }
+        Ask(it) => {
+            kind: Client, exchange: Asks, letters: "R", handler: "on_ask",
+            label: ("audit: the sum?", "对账：总额？"),
+            description: {This::request(&it, lang)},
+        }
+        Answer(Committed) => {
+            kind: Client, exchange: Answers, letters: "r", handler: "on_answer",
+            label: ("paid", "已转账"),
+            description: {This::reply(&Committed, lang)},
+        }
+        Answer(it @ Aborted(_)) => {
+            kind: Client, exchange: Answers, letters: "r", handler: "on_answer",
+            label: ("not paid", "未转账"),
+            description: {This::reply(&it, lang)},
+        }
+        Answer(it @ Sum(sum)) => {
+            kind: Client, exchange: Answers, letters: "r", handler: "on_answer",
+            label: ("the sum is {sum}", "总额是 {sum}"),
+            description: {This::reply(&it, lang)},
+        }
+        Prepare(delta, _) => {
+            kind: Vote, exchange: Asks, letters: "P", handler: "on_prepare",
+            label: ("prepare {delta:+}", "准备 {delta:+}"),
+            description: ("prepare to book {delta:+}", "准备记账 {delta:+}"),
+        }
+        Yes(balance) => {
+            kind: Vote, exchange: Answers, letters: "Y", handler: "on_yes",
+            label: ("vote: yes", "同意"),
+            description: ("yes; balance {balance}", "同意；余额 {balance}"),
+        }
+        No(why) => {
+            kind: Vote, exchange: Answers, letters: "N", handler: "on_no",
+            label: ("refused", "拒绝"),
+            description: ("no: {}", "拒绝：{}", reason(why, lang)),
+        }
+        Commit => { kind: Control, exchange: Asks, letters: "C", handler: "on_decision", label: ("commit", "提交") }
+        Abort => { kind: Control, exchange: Asks, letters: "X", handler: "on_decision", label: ("abort", "中止") }
+        Ack => {
+            kind: Control, exchange: Acks, letters: "A", handler: "on_ack",
+            label: ("acknowledged", "确认"),
+            description: ("decision received", "已收到决定"),
+        }
+        Inquire => {
+            kind: Data, exchange: Asks, letters: "Q", handler: "on_inquire",
+            label: ("outcome?", "结果？"),
+            description: ("what is the outcome?", "结果是什么？"),
+        }
+        Help => {
+            kind: Data, exchange: Asks, letters: "H", handler: "on_help",
+            label: ("do you know?", "你知道结果吗？"),
+            description: ("what is the outcome?", "结果是什么？"),
+        }
+        PreCommit => {
+            kind: Data, exchange: Asks, letters: "K", handler: "on_pre_commit",
+            label: ("pre-commit", "预提交"),
+        }
+        PreAck => {
+            kind: Data, exchange: Acks, letters: "k", handler: "on_pre_ack",
+            label: ("noted", "已记下"),
+            description: ("pre-committed", "已预提交"),
+        }
+        Poll => {
+            kind: Vote, exchange: Asks, letters: "S", handler: "on_poll",
+            label: ("your state?", "你的状态？"),
+            description: ("what is your state?", "你的状态是什么？"),
+        }
+        Undecided(state, has_restarted) => {
+            kind: Vote, exchange: Answers, letters: "s", handler: "on_state",
+            label: {if state == State::PreCommitted { say!(lang, "have pre-commit", "已预提交") } else { say!(lang, "only promised", "仅已承诺") }},
+            description: {[record(state, lang), if has_restarted { lang.pick(", then restarted", "，之后重启过") } else { "" }].concat()},
+        }
+        Step(delta) => {
+            kind: Data, exchange: Asks, letters: "D", handler: "on_step",
+            label: ("book {delta:+}", "记账 {delta:+}"),
+        }
+        Done => {
+            kind: Data, exchange: Answers, letters: "d", handler: "on_done",
+            label: ("booked", "已记账"),
+            description: ("done", "已执行"),
+        }
+        Undo(delta) => {
+            kind: Control, exchange: Asks, letters: "U", handler: "on_undo",
+            label: ("undo the {delta:+}", "补偿：抵消 {delta:+}"),
+            description: ("compensate {delta:+}", "补偿 {delta:+}"),
+        }
+        Undone => {
+            kind: Control, exchange: Answers, letters: "u", handler: "undo_before",
+            label: ("undone", "已补偿"),
+        }
+        Read => {
+            kind: Vote, exchange: Asks, letters: "B", handler: "bank::receive",
+            label: ("balance?", "余额？"),
+            description: ("what is your balance?", "余额是多少？"),
+        }
+        Balance(balance) => {
+            kind: Vote, exchange: Answers, letters: "b", handler: "on_yes",
+            label: ("balance {balance}", "余额 {balance}"),
+        }
     }};
     if matches!(wanted, Wanted::Description(_)) && !matches!(body, Ask(_) | Answer(_)) {
         row.text = row.text.map(|text| Capsule::new(format!("#{} {}", message.number, text.verb)));
@@ -134,31 +213,98 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
     use {Note::*, State::*};
     kit::notes! { world, lang, match note {
-        Began(tx, ..) => Minor ("begins transaction {tx}", "开始事务 {tx}"), begins ("awaits the banks", "等待银行答复") {Tint::NEUTRAL};
-        Wrote(tx, Prepared) => Minor ("votes yes on transaction {tx}, and locks its account", "对事务 {tx} 投同意票，并锁住账户"),
-            mark Role, moment "promise" "承诺", begins ("in doubt", "存疑") {PROMISED};
-        Wrote(tx, PreCommitted) => Minor ("logs the pre-commit of transaction {tx}", "把事务 {tx} 的预提交写入日志");
-        Wrote(tx, Committed) => Major ("commits transaction {tx}", "提交事务 {tx}"), moment "commit" "提交", ends state;
-        Wrote(tx, Aborted) => Minor ("logs transaction {tx} as aborted", "在日志中把事务 {tx} 记为已中止"),
-            mark Role, moment "abort" "中止", ends state;
-        Wrote(tx, Done) => Major ("carries out its step of transaction {tx}", "执行自己在事务 {tx} 中的步骤"), moment "booked" "已记账";
-        Wrote(tx, Undone) => Major ("compensates its step of transaction {tx}", "补偿自己在事务 {tx} 中的步骤"), moment "undone" "已补偿";
-        Wrote(tx, Tombstone) => Minor ("logs a tombstone, so that it never books transaction {tx}", "写下墓碑，从此不再为事务 {tx} 记账");
-        Booked(tx, delta) => Minor ("books {delta:+} for transaction {tx}", "为事务 {tx} 记账 {delta:+}"), mark Commit;
-        Told(tx, Reply::Aborted(Reason::Timeout)) => Major
-            ("stops waiting for a bank's answer, and aborts transaction {tx}", "不再等待银行的答复，中止事务 {tx}"), mark Commit;
-        Told(tx, it @ Reply::Sum(_)) => Detail
-            ("answers the audit in transaction {tx} with the {}", "答复事务 {tx} 的对账，{}", This::reply(it, lang)), mark Commit;
-        Told(tx, it) => Detail ("reports transaction {tx} to the client as {}", "告知客户端事务 {tx} {}", This::reply(it, lang)), mark Commit;
-        Ended(tx) => Detail ("ends transaction {tx}", "结束事务 {tx}"), ends state;
-        Presumed(tx) => Major ("finds no commit record of transaction {tx}, and answers “abort”", "找不到事务 {tx} 的提交记录，答复“中止”");
-        Helped(tx) => Major ("learns the outcome of transaction {tx} from another bank", "从另一家银行得知事务 {tx} 的结果");
-        CannotHelp(tx) => Minor ("is asked for the outcome of transaction {tx}, but is in doubt too", "被问到事务 {tx} 的结果，但自己也在存疑");
-        TookOver(tx) => Major ("stops waiting for T, and takes over transaction {tx}", "不再等待 T，接管事务 {tx}"),
-            mark Role, moment "takes over" "接管", begins ("takes over", "接管") {PRE_COMMITTED};
-        Repeated(tx) => Minor ("has nothing left to compensate in transaction {tx}", "在事务 {tx} 中已无需补偿");
-        Overdrawn => Major ("has a balance below zero", "的账户透支");
-        Rejected => Minor ("refuses a request that is invalid or does not fit in its queue", "拒绝一个无效或排不进队列的请求");
+        Began(tx, ..) => {
+            rank: Minor, text: ("begins transaction {tx}", "开始事务 {tx}"),
+            begins_state: ("awaits the banks", "等待银行答复"), tint: Tint::NEUTRAL,
+        }
+        Wrote(tx, Prepared) => {
+            rank: Minor,
+            text: ("votes yes on transaction {tx}, and locks its account", "对事务 {tx} 投同意票，并锁住账户"),
+            timeline_mark: Role, history_label: ("promise", "承诺"), begins_state: ("in doubt", "存疑"), tint: PROMISED,
+        }
+        Wrote(tx, PreCommitted) => {
+            rank: Minor, text: ("logs the pre-commit of transaction {tx}", "把事务 {tx} 的预提交写入日志"),
+        }
+        Wrote(tx, Committed) => {
+            rank: Major, text: ("commits transaction {tx}", "提交事务 {tx}"),
+            history_label: ("commit", "提交"), ends_state: true,
+        }
+        Wrote(tx, Aborted) => {
+            rank: Minor, text: ("logs transaction {tx} as aborted", "在日志中把事务 {tx} 记为已中止"),
+            timeline_mark: Role, history_label: ("abort", "中止"), ends_state: true,
+        }
+        Wrote(tx, Done) => {
+            rank: Major, text: ("carries out its step of transaction {tx}", "执行自己在事务 {tx} 中的步骤"),
+            history_label: ("booked", "已记账"),
+        }
+        Wrote(tx, Undone) => {
+            rank: Major, text: ("compensates its step of transaction {tx}", "补偿自己在事务 {tx} 中的步骤"),
+            history_label: ("undone", "已补偿"),
+        }
+        Wrote(tx, Tombstone) => {
+            rank: Minor,
+            text: ("logs a tombstone, so that it never books transaction {tx}", "写下墓碑，从此不再为事务 {tx} 记账"),
+        }
+        Booked(tx, delta) => {
+            rank: Minor, text: ("books {delta:+} for transaction {tx}", "为事务 {tx} 记账 {delta:+}"),
+            timeline_mark: Commit,
+        }
+        Told(tx, Reply::Aborted(Reason::Timeout)) => {
+            rank: Major,
+            text: (
+                "stops waiting for a bank's answer, and aborts transaction {tx}",
+                "不再等待银行的答复，中止事务 {tx}",
+            ),
+            timeline_mark: Commit,
+        }
+        Told(tx, it @ Reply::Sum(_)) => {
+            rank: Detail,
+            text: (
+                "answers the audit in transaction {tx} with the {}",
+                "答复事务 {tx} 的对账，{}",
+                This::reply(it, lang),
+            ),
+            timeline_mark: Commit,
+        }
+        Told(tx, it) => {
+            rank: Detail,
+            text: ("reports transaction {tx} to the client as {}", "告知客户端事务 {tx} {}", This::reply(it, lang)),
+            timeline_mark: Commit,
+        }
+        Ended(tx) => { rank: Detail, text: ("ends transaction {tx}", "结束事务 {tx}"), ends_state: true }
+        Presumed(tx) => {
+            rank: Major,
+            text: (
+                "finds no commit record of transaction {tx}, and answers “abort”",
+                "找不到事务 {tx} 的提交记录，答复“中止”",
+            ),
+        }
+        Helped(tx) => {
+            rank: Major,
+            text: ("learns the outcome of transaction {tx} from another bank", "从另一家银行得知事务 {tx} 的结果"),
+        }
+        CannotHelp(tx) => {
+            rank: Minor,
+            text: (
+                "is asked for the outcome of transaction {tx}, but is in doubt too",
+                "被问到事务 {tx} 的结果，但自己也在存疑",
+            ),
+        }
+        TookOver(tx) => {
+            rank: Major, text: ("stops waiting for T, and takes over transaction {tx}", "不再等待 T，接管事务 {tx}"),
+            timeline_mark: Role,
+            history_label: ("takes over", "接管"),
+            begins_state: ("takes over", "接管"),
+            tint: PRE_COMMITTED,
+        }
+        Repeated(tx) => {
+            rank: Minor, text: ("has nothing left to compensate in transaction {tx}", "在事务 {tx} 中已无需补偿"),
+        }
+        Overdrawn => { rank: Major, text: ("has a balance below zero", "的账户透支") }
+        Rejected => {
+            rank: Minor,
+            text: ("refuses a request that is invalid or does not fit in its queue", "拒绝一个无效或排不进队列的请求"),
+        }
     }}
 }
 

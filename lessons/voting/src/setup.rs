@@ -16,108 +16,197 @@ use kit::{broken, built, param};
 pub static ABOUT: About =
     About { id: "voting", stage: Stage::Agree, title: Text::new("Voting", "表决"), minutes: 60, after: &[] };
 
+/// A broken variant of one of the three algorithms.
+#[derive(Clone, Copy)]
+enum Bug {
+    None,
+    Majority(majority::Variant),
+    Quorum(quorum::Variant),
+    Byzantine(byzantine::Variant),
+    /// The correct Byzantine algorithm, with only 3m generals for m traitors.
+    TooFewGenerals,
+}
+
 broken! {
-    correct "Correct" "正确的协议";
-    "first-answer" "Majority: takes the first answer" "多数表决：采用最先到的答案"
-        ["mode" = "majority"] breaks "right-output" in 100, shown [] by 16;
+    Bug::None => { label: ("Correct", "正确的协议") }
+    Bug::Majority(majority::Variant::FirstAnswer) => {
+        id: "first-answer",
+        label: ("Majority: takes the first answer", "多数表决：采用最先到的答案"),
+        settings: ["mode" = "majority"],
+        breaks: "right-output",
+        found_within_runs: 100,
+        example_seed: 16,
+    }
     // With three modules two acts do, but half of three, cut to one, is another mistake.
-    "half-is-enough" "Majority: half is enough" "多数表决：半数即可"
-        ["mode" = "majority", "modules" = 5] breaks "right-output" in 1_000, shown [] by 876;
-    "of-those-that-came" "Majority: ignores silent modules" "多数表决：只在到达的答案中取多数"
-        ["mode" = "majority"] breaks "right-output" in 1_000, shown [] by 144;
-    "input-unchecked" "Majority: counts answers to earlier inputs" "多数表决：不核对输入编号"
-        ["mode" = "majority"] breaks "right-output" in 100, shown [] by 165;
-    "half-passes" "Quorum: half the votes suffice" "法定人数：半数即通过"
-        ["mode" = "quorum"] breaks "one-update-a-version" in 100, shown ["nodes" = 3] by 4;
-    "reads-one" "Quorum: reads only one copy" "法定人数：只读一个副本"
-        ["mode" = "quorum"] breaks "fresh-read" in 100, shown ["nodes" = 3] by 483;
-    "version-unchecked" "Quorum: versions unchecked" "法定人数：不比较版本"
-        ["mode" = "quorum"] breaks "one-update-a-version" in 1_000, shown [] by 98;
-    "doubt-abandons" "Quorum: unlocks on timeout" "法定人数：存疑即放弃"
-        ["mode" = "quorum"] breaks "one-update-a-version" in 5_000, shown ["nodes" = 3] by 0;
-    "three-m" "Byzantine: only 3m generals" "拜占庭：只有 3m 个将军"
-        ["mode" = "byzantine"] breaks "ic2" in 100, shown [] by 193;
+    Bug::Majority(majority::Variant::HalfIsEnough) => {
+        id: "half-is-enough",
+        label: ("Majority: half is enough", "多数表决：半数即可"),
+        settings: ["mode" = "majority", "modules" = 5],
+        breaks: "right-output",
+        found_within_runs: 1_000,
+        example_seed: 876,
+    }
+    Bug::Majority(majority::Variant::OfThoseThatCame) => {
+        id: "of-those-that-came",
+        label: ("Majority: ignores silent modules", "多数表决：只在到达的答案中取多数"),
+        settings: ["mode" = "majority"],
+        breaks: "right-output",
+        found_within_runs: 1_000,
+        example_seed: 144,
+    }
+    Bug::Majority(majority::Variant::InputUnchecked) => {
+        id: "input-unchecked",
+        label: ("Majority: counts answers to earlier inputs", "多数表决：不核对输入编号"),
+        settings: ["mode" = "majority"],
+        breaks: "right-output",
+        found_within_runs: 100,
+        example_seed: 165,
+    }
+    Bug::Quorum(quorum::Variant::HalfPasses) => {
+        id: "half-passes",
+        label: ("Quorum: half the votes suffice", "法定人数：半数即通过"),
+        settings: ["mode" = "quorum"],
+        breaks: "one-update-a-version",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 3],
+        example_seed: 4,
+    }
+    Bug::Quorum(quorum::Variant::ReadsOne) => {
+        id: "reads-one",
+        label: ("Quorum: reads only one copy", "法定人数：只读一个副本"),
+        settings: ["mode" = "quorum"],
+        breaks: "fresh-read",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 3],
+        example_seed: 483,
+    }
+    Bug::Quorum(quorum::Variant::VersionUnchecked) => {
+        id: "version-unchecked",
+        label: ("Quorum: versions unchecked", "法定人数：不比较版本"),
+        settings: ["mode" = "quorum"],
+        breaks: "one-update-a-version",
+        found_within_runs: 1_000,
+        example_seed: 98,
+    }
+    Bug::Quorum(quorum::Variant::DoubtAbandons) => {
+        id: "doubt-abandons",
+        label: ("Quorum: unlocks on timeout", "法定人数：存疑即放弃"),
+        settings: ["mode" = "quorum"],
+        breaks: "one-update-a-version",
+        found_within_runs: 5_000,
+        example_settings: ["nodes" = 3],
+        example_seed: 0,
+    }
+    Bug::TooFewGenerals => {
+        id: "three-m",
+        label: ("Byzantine: only 3m generals", "拜占庭：只有 3m 个将军"),
+        settings: ["mode" = "byzantine"],
+        breaks: "ic2",
+        found_within_runs: 100,
+        example_seed: 193,
+    }
     // Two acts do where messages are lost at random; that a general lies can be followed.
-    "one-round-short" "Byzantine: one round short" "拜占庭：少一轮消息"
-        ["mode" = "byzantine", "generals" = 7, "m" = 2] breaks "ic1" in 5_000, shown [] by 1_421;
-    "tie-keeps-own" "Byzantine: ties favour the order received" "拜占庭：平票时各信所闻"
-        ["mode" = "byzantine", "generals" = 5] breaks "ic1" in 1_000, shown [] by 467;
+    Bug::Byzantine(byzantine::Variant::OneRoundShort) => {
+        id: "one-round-short",
+        label: ("Byzantine: one round short", "拜占庭：少一轮消息"),
+        settings: ["mode" = "byzantine", "generals" = 7, "m" = 2],
+        breaks: "ic1",
+        found_within_runs: 5_000,
+        example_seed: 1_421,
+    }
+    Bug::Byzantine(byzantine::Variant::TieKeepsOwn) => {
+        id: "tie-keeps-own",
+        label: ("Byzantine: ties favour the order received", "拜占庭：平票时各信所闻"),
+        settings: ["mode" = "byzantine", "generals" = 5],
+        breaks: "ic1",
+        found_within_runs: 1_000,
+        example_seed: 467,
+    }
 }
 
 built! {
-    "update" {
-        Wrong "silent" quorum::Variant::SilenceAgrees;
-        Needed "newer" quorum::Variant::VersionUnchecked;
-        Idle "voteless" quorum::Variant::VotelessIgnored;
-        Needed "half" quorum::Variant::HalfPasses;
-        Needed "one" quorum::Variant::AgreesAgain;
+    rule "update" {
+        line "silent" => { role: Wrong, if_included: quorum::Variant::SilenceAgrees }
+        line "newer" => { role: Needed, if_left_out: quorum::Variant::VersionUnchecked }
+        line "voteless" => { role: Idle, if_included: quorum::Variant::VotelessIgnored }
+        line "half" => { role: Needed, if_left_out: quorum::Variant::HalfPasses }
+        line "one" => { role: Needed, if_left_out: quorum::Variant::AgreesAgain }
     }
-    "order" {
-        Needed "majority" byzantine::Variant::ReportsIgnored;
-        Wrong "all" byzantine::Variant::AttackNeedsAll;
-        Needed "pass-on" byzantine::Variant::OneRoundShort;
-        Idle "sorted" byzantine::Variant::ReportsSorted;
-        Needed "tie" byzantine::Variant::TieKeepsOwn;
+    rule "order" {
+        line "majority" => { role: Needed, if_left_out: byzantine::Variant::ReportsIgnored }
+        line "all" => { role: Wrong, if_included: byzantine::Variant::AttackNeedsAll }
+        line "pass-on" => { role: Needed, if_left_out: byzantine::Variant::OneRoundShort }
+        line "sorted" => { role: Idle, if_included: byzantine::Variant::ReportsSorted }
+        line "tie" => { role: Needed, if_left_out: byzantine::Variant::TieKeepsOwn }
     }
 }
-
-/// The number of the variant that has only 3m generals.
-const THREE_M: i64 = 9;
 
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 16] = [
-    param!("mode", among [
-        "majority" "Majority" "多数表决",
-        "quorum" "Quorum" "法定人数",
-        "byzantine" "Byzantine" "拜占庭",
-    ], "majority", "Kind of voting", "表决方式",
-        "Three short lessons; each uses its own settings below.",
-        "三节短课，各用下面自己的设置。"),
+    param!("mode",
+        among [
+            "majority" => ("Majority", "多数表决"),
+            "quorum" => ("Quorum", "法定人数"),
+            "byzantine" => ("Byzantine", "拜占庭"),
+        ],
+        default: "majority",
+        label: ("Kind of voting", "表决方式"),
+        help: ("Three short lessons; each uses its own settings below.", "三节短课，各用下面自己的设置。")),
     param!("variant", variants VARIANTS,
-        "Leaves out one rule of its kind of voting. The other kinds are not affected.",
-        "去掉所属方式的一条规则，对其他方式没有影响。"),
-    param!("modules", one of [1, 3, 5, 7, 9], 3, "Majority: modules", "多数表决：模块数",
-        "Fewer than half of them may be wrong.",
-        "可以容忍不到半数的模块出错。"),
-    param!("voters", one of [1, 3], 1, "Majority: voters", "多数表决：表决器数",
-        "With three, the client uses the output that two of them agree on.",
-        "有三个时，客户端采用其中两个一致的输出。"),
-    param!("module_fault_pct", 0..=100 "%", 0, "Majority: a module is wrong", "多数表决：模块出错概率",
-        "The probability for each input, independent of the others.",
-        "每个输入各自独立的出错概率。"),
-    param!("voter_fault_pct", 0..=100 "%", 0, "Majority: a voter is wrong", "多数表决：表决器出错概率",
-        "The probability for each input, independent of the others.",
-        "每个输入各自独立的出错概率。"),
-    param!("nodes", 3..=7, 5, "Quorum: representatives", "法定人数：副本数",
-        "Each stores a copy, and has one vote unless you choose otherwise.",
-        "每个副本保存一份数据，默认各有一票。"),
-    param!("first_votes", 1..=5, 1, "Quorum: votes of the first representative", "法定人数：首个副本的票数",
-        "The others have one each.",
-        "其余副本各有一票。"),
-    param!("r", 0..=11, 0, "Quorum: votes for a read (r)", "法定人数：读所需票数 r",
-        "Zero: more than half of all votes.",
-        "0 表示超过总票数的一半。"),
-    param!("w", 0..=11, 0, "Quorum: votes for an update (w)", "法定人数：更新所需票数 w",
-        "Zero: more than half of all votes.",
-        "0 表示超过总票数的一半。"),
-    param!("clients", 1..=3, 2, "Quorum: clients", "法定人数：客户端数",
-        "Two can update at the same time.",
-        "两个客户端可以同时更新。"),
-    param!("generals", 3..=7, 4, "Byzantine: generals (n)", "拜占庭：将军数 n",
-        "More than 3m generals are needed to tolerate m traitors.",
-        "要容忍 m 个叛徒，需要多于 3m 个将军。"),
-    param!("m", 0..=2, 1, "Byzantine: traitors tolerated (m)", "拜占庭：容忍叛徒数 m",
-        "OM(m) takes m + 1 rounds of messages.",
-        "OM(m) 需要 m + 1 轮消息。"),
-    param!(latency 1..=5_000, 20),
+        help: (
+            "Leaves out one rule of its kind of voting. The other kinds are not affected.",
+            "去掉所属方式的一条规则，对其他方式没有影响。",
+        )),
+    param!("modules", one of [1, 3, 5, 7, 9], default: 3,
+        label: ("Majority: modules", "多数表决：模块数"),
+        help: ("Fewer than half of them may be wrong.", "可以容忍不到半数的模块出错。")),
+    param!("voters", one of [1, 3], default: 1,
+        label: ("Majority: voters", "多数表决：表决器数"),
+        help: (
+            "With three, the client uses the output that two of them agree on.",
+            "有三个时，客户端采用其中两个一致的输出。",
+        )),
+    param!("module_fault_pct", 0..=100 "%", default: 0,
+        label: ("Majority: a module is wrong", "多数表决：模块出错概率"),
+        help: ("The probability for each input, independent of the others.", "每个输入各自独立的出错概率。")),
+    param!("voter_fault_pct", 0..=100 "%", default: 0,
+        label: ("Majority: a voter is wrong", "多数表决：表决器出错概率"),
+        help: ("The probability for each input, independent of the others.", "每个输入各自独立的出错概率。")),
+    param!("nodes", 3..=7, default: 5,
+        label: ("Quorum: representatives", "法定人数：副本数"),
+        help: (
+            "Each stores a copy, and has one vote unless you choose otherwise.",
+            "每个副本保存一份数据，默认各有一票。",
+        )),
+    param!("first_votes", 1..=5, default: 1,
+        label: ("Quorum: votes of the first representative", "法定人数：首个副本的票数"),
+        help: ("The others have one each.", "其余副本各有一票。")),
+    param!("r", 0..=11, default: 0,
+        label: ("Quorum: votes for a read (r)", "法定人数：读所需票数 r"),
+        help: ("Zero: more than half of all votes.", "0 表示超过总票数的一半。")),
+    param!("w", 0..=11, default: 0,
+        label: ("Quorum: votes for an update (w)", "法定人数：更新所需票数 w"),
+        help: ("Zero: more than half of all votes.", "0 表示超过总票数的一半。")),
+    param!("clients", 1..=3, default: 2,
+        label: ("Quorum: clients", "法定人数：客户端数"),
+        help: ("Two can update at the same time.", "两个客户端可以同时更新。")),
+    param!("generals", 3..=7, default: 4,
+        label: ("Byzantine: generals (n)", "拜占庭：将军数 n"),
+        help: ("More than 3m generals are needed to tolerate m traitors.", "要容忍 m 个叛徒，需要多于 3m 个将军。")),
+    param!("m", 0..=2, default: 1,
+        label: ("Byzantine: traitors tolerated (m)", "拜占庭：容忍叛徒数 m"),
+        help: ("OM(m) takes m + 1 rounds of messages.", "OM(m) 需要 m + 1 轮消息。")),
+    param!(latency 1..=5_000, default: 20),
     param!("rule", built of RULES),
-    param!("story", among [
-        "usual" "Introduction" "入门",
-        "three-generals" "Why three generals are too few" "为什么三位将军不够",
-    ], "usual", "Story", "故事",
-        "Chooses the cards and the questions. The protocol is the same.",
-        "只决定卡片和问题，协议不变。"),
+    param!("story",
+        among [
+            "usual" => ("Introduction", "入门"),
+            "three-generals" => ("Why three generals are too few", "为什么三位将军不够"),
+        ],
+        default: "usual",
+        label: ("Story", "故事"),
+        help: ("Chooses the cards and the questions. The protocol is the same.", "只决定卡片和问题，协议不变。")),
 ];
 
 /// Whether the story about three generals is chosen.
@@ -158,11 +247,11 @@ impl Lesson for VotingLesson {
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let of_mode = match key {
-            "variant" => match value {
-                1..=4 => 0,
-                5..=8 => 1,
-                9..=11 => 2,
-                _ => return true,
+            "variant" => match VARIANT_BY_CHOICE.get(value as usize) {
+                Some(Bug::Majority(_)) => 0,
+                Some(Bug::Quorum(_)) => 1,
+                Some(Bug::Byzantine(_) | Bug::TooFewGenerals) => 2,
+                Some(Bug::None) | None => return true,
             },
             "rule" => match Built::of(&RULES, value).map(|built| built.rule.id) {
                 Some("update") => 1,
@@ -189,10 +278,8 @@ fn delays(params: &Params, times: u64) -> Micros {
     Micros::from_ms(params.number(&PARAMS, "latency_ms") * times)
 }
 
-/// The variant that is chosen, of those that a mode has from this number on.
-fn variant<T: Copy + Default>(params: &Params, first: i64, of: &[T]) -> T {
-    let place = usize::try_from(params.get(&PARAMS, "variant") - first).ok();
-    place.and_then(|place| of.get(place).copied()).unwrap_or_default()
+fn chosen_bug(params: &Params) -> Bug {
+    params.place(&PARAMS, "variant", VARIANT_BY_CHOICE)
 }
 
 /// The variants that the lines of the user-built rule amount to, if it is the given rule.
@@ -202,22 +289,20 @@ fn built<V: Variant>(params: &Params, rule: &str) -> Variants<V> {
 }
 
 fn majority(params: &Params) -> Majority {
-    use majority::Variant::{FirstAnswer, HalfIsEnough, InputUnchecked, OfThoseThatCame};
-    let variants = [FirstAnswer, HalfIsEnough, OfThoseThatCame, InputUnchecked];
+    let variants = if let Bug::Majority(variant) = chosen_bug(params) { variant.into() } else { Variants::NONE };
     let ppm = |key| u32::from(number(params, key)) * 10_000;
     Majority {
         voters: number(params, "voters"),
         module_fault_ppm: ppm("module_fault_pct"),
         voter_fault_ppm: ppm("voter_fault_pct"),
         deadline: delays(params, 4),
-        variants: variant(params, 1, &variants).into(),
+        variants,
         ..Majority::new(number(params, "modules"))
     }
 }
 
 fn quorum(params: &Params) -> Quorum {
-    use quorum::Variant::{DoubtAbandons, HalfPasses, ReadsOne, VersionUnchecked};
-    let variants = [HalfPasses, ReadsOne, VersionUnchecked, DoubtAbandons];
+    let variants = if let Bug::Quorum(variant) = chosen_bug(params) { variant.into() } else { Variants::NONE };
     let mut votes = vec![1; usize::from(number(params, "nodes"))];
     votes[0] = number(params, "first_votes");
     let quorum = Quorum::new(votes, number(params, "clients"));
@@ -231,22 +316,21 @@ fn quorum(params: &Params) -> Quorum {
         w: chosen("w", quorum.w),
         retry: delays(params, 8),
         doubt: delays(params, 20),
-        variants: built(params, "update").and(variant(params, 5, &variants).into()),
+        variants: built(params, "update").and(variants),
         ..quorum
     }
 }
 
 fn byzantine(params: &Params) -> Byzantine {
-    use byzantine::Variant::{OneRoundShort, TieKeepsOwn};
     let (generals, m) = match number(params, "m") {
         // OM(0) tolerates no traitors, so it cannot have one general too few.
-        m if params.get(&PARAMS, "variant") == THREE_M => (3 * m.max(1), m.max(1)),
+        m if matches!(chosen_bug(params), Bug::TooFewGenerals) => (3 * m.max(1), m.max(1)),
         m => (number(params, "generals"), m),
     };
-    let named = variant(params, THREE_M + 1, &[OneRoundShort, TieKeepsOwn]);
+    let variants = if let Bug::Byzantine(variant) = chosen_bug(params) { variant.into() } else { Variants::NONE };
     Byzantine {
         delay_max: delays(params, 2),
-        variants: built(params, "order").and(named.into()),
+        variants: built(params, "order").and(variants),
         ..Byzantine::new(generals, m)
     }
 }

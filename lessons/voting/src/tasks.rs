@@ -19,38 +19,38 @@ use kit::{Memory, add_once, is_awake, mistake, task, when};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Voting>> {
     vec![
-        task!("outvote-the-truth", ["mode" = "majority", "variant" = "none", "modules" = 5], |world, step, it: Progress| {
+        task!("outvote-the-truth", settings: ["mode" = "majority", "variant" = "none", "modules" = 5], |world, step, it: Progress| {
             !a_voter_lies(world) => ("no voter lies", "没有表决器说谎");
             uses_wrong(step) => (|lang| it.wrong_value_words(lang));
         }),
-        task!("single-point", ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1], |world, step, it: Progress| {
+        task!("single-point", settings: ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1], |world, step, it: Progress| {
             right_modules(world) == 9 => ("all nine modules answer rightly (now {})", "九个模块都答对（现有 {} 个）", right_modules(world));
             uses_wrong(step) => (|lang| it.wrong_value_words(lang));
         }),
-        task!("blocked", ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2], |world, step, it: Progress| {
+        task!("blocked", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2], |world, step, it: Progress| {
             running_copies(world) == 5 => ("all five copies run (now {})", "五个副本都在运行（现有 {} 个）", running_copies(world));
             world.network().cuts().next().is_none() => ("no link is cut", "没有断链");
             Quorum::replies(step).any(|reply| *reply == Reply::TooFew) => (|lang| it.too_few_words(lang));
         }),
-        task!("lost-update", ["mode" = "quorum", "variant" = "half-passes", "nodes" = 5, "clients" = 2], breaks "no-lost-update"),
-        task!("stale-read", ["mode" = "quorum", "variant" = "none", "nodes" = 5, "r" = 2, "w" = 3], breaks "fresh-read"),
-        task!("two-traitors", ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1], |world, _, it: Progress| {
+        task!("lost-update", settings: ["mode" = "quorum", "variant" = "half-passes", "nodes" = 5, "clients" = 2], breaks "no-lost-update"),
+        task!("stale-read", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "r" = 2, "w" = 3], breaks "fresh-read"),
+        task!("two-traitors", settings: ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1], |world, _, it: Progress| {
             it.traitors.len() >= 2 => ("two generals lie (now {})", "两位将军说谎（现有 {} 个）", it.traitors.len());
             milestone have_decided(world) => ("every loyal lieutenant decides", "每个忠诚的副官都作出决定");
             agree(world) == Some(false) => (|lang| disagreement_words(world, lang));
         }),
-        task!("three-generals", ["mode" = "byzantine", "variant" = "three-m", "m" = 1], breaks "ic2"),
-        task!("one-round", ["mode" = "byzantine", "variant" = "one-round-short", "generals" = 7, "m" = 2], breaks "ic1"),
-        task!("break-first", ["mode" = "majority", "variant" = "first-answer", "modules" = 3], breaks "right-output"),
-        task!("break-half", ["mode" = "majority", "variant" = "half-is-enough", "modules" = 5], breaks "right-output"),
-        task!("break-silence", ["mode" = "majority", "variant" = "of-those-that-came", "modules" = 3], breaks "right-output"),
-        task!("break-input", ["mode" = "majority", "variant" = "input-unchecked", "modules" = 3], breaks "right-output"),
-        task!("break-read", ["mode" = "quorum", "variant" = "reads-one", "nodes" = 5], breaks "fresh-read"),
-        task!("break-doubt", ["mode" = "quorum", "variant" = "doubt-abandons", "nodes" = 5], breaks "one-update-a-version"),
-        task!("build-update", ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3], |_, step| {
+        task!("three-generals", settings: ["mode" = "byzantine", "variant" = "three-m", "m" = 1], breaks "ic2"),
+        task!("one-round", settings: ["mode" = "byzantine", "variant" = "one-round-short", "generals" = 7, "m" = 2], breaks "ic1"),
+        task!("break-first", settings: ["mode" = "majority", "variant" = "first-answer", "modules" = 3], breaks "right-output"),
+        task!("break-half", settings: ["mode" = "majority", "variant" = "half-is-enough", "modules" = 5], breaks "right-output"),
+        task!("break-silence", settings: ["mode" = "majority", "variant" = "of-those-that-came", "modules" = 3], breaks "right-output"),
+        task!("break-input", settings: ["mode" = "majority", "variant" = "input-unchecked", "modules" = 3], breaks "right-output"),
+        task!("break-read", settings: ["mode" = "quorum", "variant" = "reads-one", "nodes" = 5], breaks "fresh-read"),
+        task!("break-doubt", settings: ["mode" = "quorum", "variant" = "doubt-abandons", "nodes" = 5], breaks "one-update-a-version"),
+        task!("build-update", settings: ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3], |_, step| {
             Quorum::replies(step).any(|reply| matches!(reply, Reply::Passed(..))) => ("an update passes", "一次更新获得通过");
         }),
-        task!("build-order", ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1], |world, _| {
+        task!("build-order", settings: ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1], |world, _| {
             agree(world) == Some(true) => ("all loyal lieutenants obey the same order", "所有忠诚的副官都服从同一命令");
         }),
     ]
@@ -60,11 +60,11 @@ pub fn tasks() -> Vec<Task<Voting>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Voting>> {
     vec![
-        mistake!("more-is-better", "more-is-better", ["mode" = "majority", "modules" = 9, "module_fault_pct" = 60], when(alone_is_better)),
-        mistake!("majority-of-copies", "majority-of-copies", ["mode" = "quorum"], when(minority_is_current)),
-        mistake!("always-half", "always-half", ["mode" = "quorum", "nodes" = 3, "first_votes" = 2, "r" = 2, "w" = 3], when(one_suffices)),
-        mistake!("loyal-majority", "loyal-majority", ["mode" = "byzantine", "generals" = 3, "m" = 1], breaks "ic2"),
-        mistake!("agreement-is-obedience", "agreement-is-obedience", ["mode" = "byzantine"], when(agreed_on_another)),
+        mistake!("more-is-better", script: "more-is-better", settings: ["mode" = "majority", "modules" = 9, "module_fault_pct" = 60], when(alone_is_better)),
+        mistake!("majority-of-copies", script: "majority-of-copies", settings: ["mode" = "quorum"], when(minority_is_current)),
+        mistake!("always-half", script: "always-half", settings: ["mode" = "quorum", "nodes" = 3, "first_votes" = 2, "r" = 2, "w" = 3], when(one_suffices)),
+        mistake!("loyal-majority", script: "loyal-majority", settings: ["mode" = "byzantine", "generals" = 3, "m" = 1], breaks "ic2"),
+        mistake!("agreement-is-obedience", script: "agreement-is-obedience", settings: ["mode" = "byzantine"], when(agreed_on_another)),
     ]
 }
 

@@ -3,9 +3,10 @@
 use crate::protocol::{MyProtocol, Next, RECEIVER, SENDER};
 use engine::i18n::Text;
 use engine::sim::{Micros, World};
+use kit::scene::Tint;
 use kit::session::Params;
-use kit::session::experiment::{Experiment, Summary};
-use kit::sweep::{axis, curve, line};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
+use kit::sweep::axis;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -16,15 +17,15 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     params: &[],
     points: |_| vec![0.0, 10.0, 25.0, 50.0],
     series: |_| vec![
-        line(Text::new("without the check", "不检查数字"), 5),
-        line(Text::new("with the check", "检查数字"), 3),
+        Series { label: Text::new("without the check", "不检查数字"), tint: Tint(5) },
+        Series { label: Text::new("with the check", "检查数字"), tint: Tint(3) },
     ],
     trial: is_taken_twice,
     summary: Summary::Share,
     // The tests hold the measured points against these formulas.
     theory: &[
-        curve(Text::new("every copy counts", "每个副本都被接收"), 5, 0, |_, percent| Some(percent / 100.0)),
-        curve(Text::new("no copy counts", "副本都被忽略"), 3, 1, |_, _| Some(0.0)),
+        Theory { label: Text::new("every copy counts", "每个副本都被接收"), tint: Tint(5), about: Some(0), value: |_, percent| Some(percent / 100.0) },
+        Theory { label: Text::new("no copy counts", "副本都被忽略"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
     ],
     trials: 1_000,
 }];

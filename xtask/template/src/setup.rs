@@ -17,23 +17,34 @@ static ABOUT: About = About {
     after: &[],
 };
 
+/// The correct algorithm, or one with a rule left out.
+#[derive(Clone, Copy, PartialEq)]
+enum Variant {
+    None,
+    TakesAll,
+}
+
 broken! {
-    correct "Correct" "正确的算法";
-    "takes-all" "Takes whatever comes" "来者不拒"
-        [] breaks "once" in 1_000, shown [] by 1;
+    Variant::None => { label: ("Correct", "正确的算法") }
+    Variant::TakesAll => {
+        id: "takes-all",
+        label: ("Takes whatever comes", "来者不拒"),
+        breaks: "once",
+        found_within_runs: 1_000,
+        example_seed: 1,
+    }
 }
 
 #[rustfmt::skip]
 static PARAMS: [Param; 3] = [
     param!("variant", variants VARIANTS,
-        "Leaves out the rule that makes a number count once.",
-        "去掉“每个数字只算一次”的规则。"),
-    param!("latency_ms", 1..=5_000 "ms", 100, "Message delay, mean", "消息平均延迟",
-        "Each message takes between ½ and 1½ times this.",
-        "实际延迟在其一半到一倍半之间。"),
-    param!("tell_every_ms", 0..=60_000 "ms", 0, "A tells a number every", "A 自动发送的间隔",
-        "Zero means only when it is asked.",
-        "0 表示只在收到请求时发送。"),
+        help: ("Leaves out the rule that makes a number count once.", "去掉“每个数字只算一次”的规则。")),
+    param!("latency_ms", 1..=5_000 "ms", default: 100,
+        label: ("Message delay, mean", "消息平均延迟"),
+        help: ("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。")),
+    param!("tell_every_ms", 0..=60_000 "ms", default: 0,
+        label: ("A tells a number every", "A 自动发送的间隔"),
+        help: ("Zero means only when it is asked.", "0 表示只在收到请求时发送。")),
 ];
 
 impl Lesson for MyProtocolLesson {
@@ -52,7 +63,8 @@ impl Lesson for MyProtocolLesson {
     const SNAPSHOT_AT: (Micros, Micros) = (Micros::from_ms(1), Micros::from_ms(41));
 
     fn protocol(params: &Params) -> MyProtocol {
-        MyProtocol { takes_all: params.get(&PARAMS, "variant") == 1, period: params.ms(&PARAMS, "tell_every_ms") }
+        let variant = params.place(&PARAMS, "variant", VARIANT_BY_CHOICE);
+        MyProtocol { takes_all: variant == Variant::TakesAll, period: params.ms(&PARAMS, "tell_every_ms") }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))

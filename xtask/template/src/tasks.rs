@@ -12,20 +12,20 @@ type Step = [Record<MyProtocol>];
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<MyProtocol>> {
     vec![
-        task!("passed-over", ["variant" = "none"], |_, step| {
+        task!("passed-over", settings: ["variant" = "none"], |_, step| {
             once noted(step, |_, note| matches!(note, Note::Took(_))) => ("B takes a number", "B 接收一个数字");
             passes_over(step) => ("B passes over a number", "B 忽略一个数字");
         }),
-        task!("taken-twice", ["variant" = "takes-all"], breaks "once"),
+        task!("taken-twice", settings: ["variant" = "takes-all"], breaks "once"),
     ]
 }
 
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<MyProtocol>> {
     vec![
-        mistake!("never-twice", "passed-over", [], solves "passed-over"),
-        mistake!("told-is-taken", "lost", [], |_, step| loses_a_message(step)),
-        mistake!("crash-forgets", "crash", [], |world, step| restarted(world, step) && knows_a_number(world)),
+        mistake!("never-twice", script: "passed-over", settings: [], solves "passed-over"),
+        mistake!("told-is-taken", script: "lost", settings: [], |_, step| loses_a_message(step)),
+        mistake!("crash-forgets", script: "crash", settings: [], |world, step| restarted(world, step) && knows_a_number(world)),
     ]
 }
 

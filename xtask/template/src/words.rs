@@ -10,16 +10,23 @@ use kit::session::{MessageRow, NoteRow, Wanted, Wording};
 /// A row for each message: its kind, whether it asks or answers, its letters, its handler, its label and its value.
 pub fn message(message: &Tell, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
-        Tell(number) => Data Asks "N" "on_message" ("number", "数字") + {(number.to_string(), Tint::cycle(*number))};
+        Tell(number) => {
+            kind: Data, exchange: Asks, letters: "N", handler: "on_message",
+            label: ("number", "数字"), badge: (number.to_string(), Tint::cycle(*number)),
+        }
     }}
 }
 
 /// A row for each note: its rank, and words that make a sentence after the node's name.
 pub fn note(note: &Note, world: Option<&World<MyProtocol>>, lang: Lang) -> NoteRow {
     kit::notes! { world, lang, match note {
-        Note::Took(number) => Major ("takes {number}", "接收 {number}"), mark Commit;
-        Note::PassedOver(number) => Minor ("passes over {number}, which it took before", "忽略已接收过的 {number}");
-        Note::NotTheSender => Detail ("is not the sender, and ignores the request", "不是发送者，不受理这个请求");
+        Note::Took(number) => { rank: Major, text: ("takes {number}", "接收 {number}"), timeline_mark: Commit }
+        Note::PassedOver(number) => {
+            rank: Minor, text: ("passes over {number}, which it took before", "忽略已接收过的 {number}"),
+        }
+        Note::NotTheSender => {
+            rank: Detail, text: ("is not the sender, and ignores the request", "不是发送者，不受理这个请求"),
+        }
     }}
 }
 

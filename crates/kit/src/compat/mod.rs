@@ -3,6 +3,8 @@
 
 pub mod cuts;
 pub mod labels;
+pub mod positional;
+mod positional_macros;
 pub mod values;
 
 use crate::entry::{Opening, first_run};

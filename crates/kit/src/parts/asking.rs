@@ -1,21 +1,80 @@
-//! Questions for readers and requests for clients, as table rows.
+//! Builds the questions that learners are asked, and the requests that clients can send.
 
 use crate::session::Prediction;
+use core::marker::PhantomData;
 use engine::i18n::{Lang, Text};
 use engine::sim::{Micros, NodeId, Protocol, Record, World};
 
-/// A question about the next few seconds: when it is asked, its options, which one comes true, and the default if
-/// none has within the given time.
-pub fn question<P: Protocol>(
+/// Builds a [`Prediction`]. Each method is required, in this order; `Parts` holds what has been given so far.
+///
+/// ```text
+/// Question::<Shop>::new("recovers")
+///     .asked_when(cache_is_back)
+///     .options(no_or_yes)
+///     .answer(|world, _| has_recovered(world).then_some(YES))
+///     .within(Micros::from_s(10))
+///     .otherwise(NO)
+/// ```
+#[must_use]
+pub struct Question<P, Parts = ()> {
     id: &'static str,
-    when: fn(&World<P>, &[Record<P>]) -> bool,
-    options: fn(&World<P>) -> Vec<Text>,
-    decided: fn(&World<P>, &[Record<P>]) -> Option<usize>,
-    seconds: u64,
-    otherwise: usize,
-) -> Prediction<P> {
-    Prediction { id, when, options, decided, horizon: Micros::from_s(seconds), otherwise }
+    parts: Parts,
+    protocol: PhantomData<P>,
 }
+
+type When<P> = fn(&World<P>, &[Record<P>]) -> bool;
+type Options<P> = fn(&World<P>) -> Vec<Text>;
+type Answer<P> = fn(&World<P>, &[Record<P>]) -> Option<usize>;
+type Answerable<P> = (When<P>, Options<P>, Answer<P>);
+
+impl<P: Protocol> Question<P> {
+    /// A question whose text is in the lesson's prose under `predict.<id>`.
+    pub fn new(id: &'static str) -> Self {
+        Self { id, parts: (), protocol: PhantomData }
+    }
+
+    /// The question is asked after a step for which this holds.
+    pub fn asked_when(self, when: When<P>) -> Question<P, (When<P>,)> {
+        Question { id: self.id, parts: (when,), protocol: PhantomData }
+    }
+}
+
+impl<P: Protocol> Question<P, (When<P>,)> {
+    /// What the learner can choose from, in the world in which the question is asked.
+    pub fn options(self, options: Options<P>) -> Question<P, (When<P>, Options<P>)> {
+        let (when,) = self.parts;
+        Question { id: self.id, parts: (when, options), protocol: PhantomData }
+    }
+}
+
+impl<P: Protocol> Question<P, (When<P>, Options<P>)> {
+    /// The index of the option that has come true, or `None` while that is open. It is computed after each step of a
+    /// copy of the world, which runs ahead without further faults.
+    pub fn answer(self, decided: Answer<P>) -> Question<P, Answerable<P>> {
+        let (when, options) = self.parts;
+        Question { id: self.id, parts: (when, options, decided), protocol: PhantomData }
+    }
+}
+
+impl<P: Protocol> Question<P, Answerable<P>> {
+    /// How far the copy runs ahead at most.
+    pub fn within(self, horizon: Micros) -> Question<P, Prediction<P>> {
+        let (id, (when, options, decided)) = (self.id, self.parts);
+        Question { id, parts: Prediction { id, when, options, decided, horizon, otherwise: 0 }, protocol: PhantomData }
+    }
+}
+
+impl<P: Protocol> Question<P, Prediction<P>> {
+    /// The index of the option that is right if none has come true by then.
+    pub fn otherwise(self, option: usize) -> Prediction<P> {
+        Prediction { otherwise: option, ..self.parts }
+    }
+}
+
+/// The index of "no" in [`no_or_yes`].
+pub const NO: usize = 0;
+/// The index of "yes" in [`no_or_yes`].
+pub const YES: usize = 1;
 
 /// The options of a question on whether something will happen.
 pub fn no_or_yes<P: Protocol>(_: &World<P>) -> Vec<Text> {

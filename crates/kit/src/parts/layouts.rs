@@ -21,9 +21,9 @@ pub fn two_rows(
     let row = |nodes: Vec<NodeId>, y| {
         let (wide_px, tall_px) = widths_px(nodes.len());
         let edge = if nodes.len() > 2 { 0.0 } else { 0.03 };
-        let wide = Spot::new([edge, y, 1.0 - edge, y], wide_px, facts);
-        let tall = Spot::new([0.0, y, 1.0, y], tall_px, facts);
-        Zone::new(Form::Line, nodes, wide, tall)
+        let wide = Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(wide_px).box_rows(facts);
+        let tall = Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(tall_px).box_rows(facts);
+        Zone::of(Form::Line, nodes).on_laptop(wide).on_phone(tall)
     };
     vec![row(top.into_iter().collect(), 0.02), row(bottom.into_iter().collect(), 1.0)]
 }
@@ -32,20 +32,21 @@ pub fn two_rows(
 pub fn ring(nodes: impl IntoIterator<Item = NodeId>, facts: u8) -> Vec<Zone> {
     let nodes: Vec<NodeId> = nodes.into_iter().collect();
     let (wide_px, tall_px) = widths_px(nodes.len().div_ceil(2) + usize::from(nodes.len() == 4));
-    let wide = Spot::new([0.03, 0.02, 0.97, 1.0], wide_px, facts);
-    let tall = Spot::new([0.0, 0.02, 1.0, 1.0], tall_px, facts);
-    vec![Zone::new(Form::Ring, nodes, wide, tall)]
+    let wide = Spot::on_stage().x(0.03..=0.97).y(0.02..=1.0).box_width_px(wide_px).box_rows(facts);
+    let tall = Spot::on_stage().x(0.0..=1.0).y(0.02..=1.0).box_width_px(tall_px).box_rows(facts);
+    vec![Zone::of(Form::Ring, nodes).on_laptop(wide).on_phone(tall)]
 }
 
 /// Two to four nodes that a request passes in turn, from the upper left to the lower right.
 pub fn pipeline(nodes: impl IntoIterator<Item = NodeId>, facts: u8) -> Vec<Zone> {
     let nodes: Vec<NodeId> = nodes.into_iter().collect();
-    let (wide, tall) = ([0.0, 0.05, 1.0, 0.95], [0.0, 0.0, 1.0, 1.0]);
+    let wide = Spot::on_stage().y(0.05..=0.95).box_rows(facts);
+    let tall = Spot::on_stage().box_rows(facts);
     let (wide, tall) = match nodes.len() {
-        ..=2 => (Spot::new(wide, 250.0, facts).large(), Spot::new(tall, 190.0, facts).large()),
-        count => (Spot::new(wide, widths_px(count).0, facts), Spot::new(tall, 150.0, facts)),
+        ..=2 => (wide.box_width_px(250.0).large(), tall.box_width_px(190.0).large()),
+        count => (wide.box_width_px(widths_px(count).0), tall.box_width_px(150.0)),
     };
-    vec![Zone::new(Form::Line, nodes, wide, tall)]
+    vec![Zone::of(Form::Line, nodes).on_laptop(wide).on_phone(tall)]
 }
 
 #[cfg(test)]

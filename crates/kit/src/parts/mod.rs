@@ -25,7 +25,7 @@ pub use acts::{
     ask, client_crash, crash, crash_role, crashed, everybody_runs, hears, is_awake, reach, restart_somebody, restarted,
     talks, torn_writes, wiped,
 };
-pub use asking::{both, each_asks, no_or_yes, question};
+pub use asking::{NO, Question, YES, both, each_asks, no_or_yes};
 pub use boxes::boxed;
 pub use checklist::{Checklist, LineKind, Lines, Memory};
 pub use goals::{breaks, goal, solves, when, when_lasting, when_remembered};
@@ -38,7 +38,7 @@ pub use monitors::{
 pub use odds::{at_least, choose, exactly};
 pub use options::{named, option_of, running};
 pub use records::{answers, inputs, is_well, sent};
-pub use rows::{NOBODY, arc, blank, down, joined, key_of, number, row};
+pub use rows::{NOBODY, arc, blank, disk_row, down, joined, key_of, memory_row, number, row};
 pub(crate) use settings::is_same;
 pub use settings::{Setting, by_name, joined as joined_settings, position, total};
 pub use shapes::{badged, glyph, row_if, spot};

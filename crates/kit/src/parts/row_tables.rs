@@ -3,25 +3,33 @@
 
 /// The rows of a lesson's messages.
 ///
-/// A row has the message's [kind](crate::session::MessageKind), its [part](crate::session::Exchange) in an exchange,
-/// its letters, its handler and its label of about 20 letters. After `+` comes the value that it carries, as words and
-/// a colour. After a comma comes a full description, where the label leaves out something that a trace needs.
+/// | field | holds |
+/// | --- | --- |
+/// | `kind` | a [`MessageKind`](crate::session::MessageKind), which gives the shape and the colour |
+/// | `exchange` | its part in an [`Exchange`](crate::session::Exchange) |
+/// | `letters` | its abbreviation in the glossary and the space-time diagram |
+/// | `handler` | the name of the protocol's function that receives it |
+/// | `label` | about 20 letters that travel with it on the stage |
+/// | `badge`, optional | the value that it carries, as a text and a colour beside the label |
+/// | `description`, optional | the full text, where the label leaves out something that a trace needs |
 ///
 /// ```text
 /// pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 ///     kit::messages! { wanted, match message {
-///         Ping { round } => Periodic Asks "P" "on_ping" ("ping", "探测"), ("ping {round}", "第 {round} 次探测");
-///         Store(value) => Data Asks "S" "on_store" ("store", "保存") + {(value.to_string(), Tint(1))};
-///         Stored => Data Acks "ok" "on_stored" ("stored", "已保存");
+///         Store { value, round } => {
+///             kind: Data, exchange: Asks, letters: "S", handler: "on_store",
+///             label: ("store", "保存"), badge: (value.to_string(), Tint(1)),
+///             description: ("store {value} in round {round}", "第 {round} 轮保存 {value}"),
+///         }
 ///     }}
 /// }
 /// ```
 #[macro_export]
 macro_rules! messages {
-    ($wanted:ident, match $message:ident { $(
-        $pattern:pat $(if $guard:expr)? => $kind:ident $exchange:ident $letters:literal $handler:literal
-        $label:tt $(+ $chip:block)? $(, $description:tt)?;
-    )+ }) => {{
+    ($wanted:ident, match $message:ident { $($pattern:pat $(if $guard:expr)? => {
+        kind: $kind:ident, exchange: $exchange:ident, letters: $letters:literal, handler: $handler:literal,
+        label: $label:tt $(, badge: $chip:expr)? $(, description: $description:tt)? $(,)?
+    })+ }) => {{
         use $crate::session::{Exchange, MessageKind, MessageRow, Wanted};
         let lang = $wanted.lang();
         match $message {
@@ -35,30 +43,48 @@ macro_rules! messages {
             })+
         }
     }};
+    ($wanted:ident, match $message:ident { $pattern:pat $(if $guard:expr)? => $kind:ident $($released:tt)+ }) => {
+        $crate::positional_messages!($wanted, $message, $pattern $(if $guard)? => $kind $($released)+)
+    };
 }
 
 /// The rows of a lesson's notes.
 ///
-/// A row has the note's [rank](crate::session::Rank) and its words, which follow the node's name in a sentence. They
-/// may use `world` for names and settings, but not for state: old notes are described with the present world. Then come,
-/// each optional: the words for a [`repeated`](crate::session::NoteRow::repeated) note, the `mark` on the timeline,
-/// the `moment` in the strip, and the state that it `begins` or `ends`.
+/// A note is an event that a handler reports, such as winning an election. Only `rank` and `text` are required.
+///
+/// | field | holds |
+/// | --- | --- |
+/// | `rank` | its importance, a [`Rank`](crate::session::Rank) |
+/// | `text` | the words that follow the node's name in a sentence |
+/// | `text_if_repeated` | the words for a [`repeated`](crate::session::NoteRow::repeated) note |
+/// | `timeline_mark` | a [`MarkKind`](crate::session::MarkKind) |
+/// | `history_label` | a short label in the node's lane of the history strip |
+/// | `begins_state`, `tint` | the name and the colour of a band that starts in that lane |
+/// | `ends_state` | `true` if the band ends |
+///
+/// Texts may use `world` for names and settings, but not for state: old notes are described with the present world.
 ///
 /// ```text
 /// pub fn note(note: &Note, world: Option<&World<Raft>>, lang: Lang) -> NoteRow {
 ///     kit::notes! { world, lang, match note {
-///         Elected(term) => Major ("wins term {term}", "赢得任期 {term}"), mark Role, begins ("leads", "领导") {Tint(1)};
-///         Deposed => Major ("steps down", "退位"), mark Role, moment "steps down" "退位", ends state;
-///         Voted(to) => Detail ("votes for {}", "投票给 {}", name(world, *to));
+///         Elected(term) => {
+///             rank: Major, text: ("wins term {term}", "赢得任期 {term}"),
+///             timeline_mark: Role, begins_state: ("leads", "领导"), tint: Tint(1),
+///         }
+///         Voted(to) => { rank: Detail, text: ("votes for {}", "投票给 {}", name(world, *to)) }
 ///     }}
 /// }
 /// ```
 #[macro_export]
 macro_rules! notes {
-    ($world:ident, $lang:ident, match $note:ident { $(
-        $pattern:pat $(if $guard:expr)? => $rank:ident $words:tt $(, repeated $repeated:tt)?
-        $(, mark $mark:ident)? $(, moment $en:literal $zh:literal)? $(, begins $state:tt $tint:block)? $(, ends $ends:ident)?;
-    )+ }) => {{
+    ($world:ident, $lang:ident, match $note:ident { $($pattern:pat $(if $guard:expr)? => {
+        rank: $rank:ident, text: $words:tt
+        $(, text_if_repeated: $repeated:tt)?
+        $(, timeline_mark: $mark:ident)?
+        $(, history_label: ($en:literal, $zh:literal))?
+        $(, begins_state: $state:tt, tint: $tint:expr)?
+        $(, ends_state: $ends:expr)? $(,)?
+    })+ }) => {{
         use $crate::session::{NoteRow, Rank};
         match $note {
             $($pattern $(if $guard)? => {
@@ -77,14 +103,16 @@ macro_rules! notes {
                     let state = $world.map(|$world| $crate::row_text!($lang, $state).into());
                     row.phase = Some($crate::session::Phase::Begins(state.unwrap_or_default(), $tint));
                 )?
-                $(
-                    let $ends = $crate::session::Phase::Ends;
-                    row.phase = Some($ends);
-                )?
+                $(if $ends {
+                    row.phase = Some($crate::session::Phase::Ends);
+                })?
                 row
             })+
         }
     }};
+    ($world:ident, $lang:ident, match $note:ident { $pattern:pat $(if $guard:expr)? => $rank:ident $($released:tt)+ }) => {
+        $crate::positional_notes!($world, $lang, $note, $pattern $(if $guard)? => $rank $($released)+)
+    };
 }
 
 /// One text of a row.

@@ -42,6 +42,16 @@ pub fn row(name: &'static str, value: impl Into<String>, durable: bool) -> ViewR
     ViewRow { name, value: value.into(), durable }
 }
 
+/// A row of the State tab for a value that survives a crash.
+pub fn disk_row(name: &'static str, value: impl Into<String>) -> ViewRow {
+    row(name, value, true)
+}
+
+/// A row of the State tab for a value that a crash loses.
+pub fn memory_row(name: &'static str, value: impl Into<String>) -> ViewRow {
+    row(name, value, false)
+}
+
 /// Several values in one row, or nothing.
 pub fn joined(values: impl IntoIterator<Item = String>, between: &str) -> String {
     let values: Vec<String> = values.into_iter().collect();

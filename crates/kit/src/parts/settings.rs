@@ -145,9 +145,15 @@ mod tests {
     use std::panic::catch_unwind;
 
     static PARAMS: [Param; 3] = [
-        param!("size", one of [3, 5], 3, "Size", "大小", "How many.", "多少。"),
-        param!("fast", flag, 0, "Fast", "快", "Whether.", "是否。"),
-        param!("wait", 10..=500 "ms", 20, "Wait", "等待", "How long.", "多久。"),
+        param!("size", one of [3, 5], default: 3,
+            label: ("Size", "大小"),
+            help: ("How many.", "多少。")),
+        param!("fast", flag, default: 0,
+            label: ("Fast", "快"),
+            help: ("Whether.", "是否。")),
+        param!("wait", 10..=500 "ms", default: 20,
+            label: ("Wait", "等待"),
+            help: ("How long.", "多久。")),
     ];
 
     #[test]

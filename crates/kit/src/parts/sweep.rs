@@ -6,10 +6,14 @@ use crate::session::experiment::{Axis, Series, Theory};
 use crate::session::{Param, Params};
 use engine::i18n::Text;
 
+#[doc(hidden)]
+pub use crate::compat::positional::{curve, line};
+
 /// The switch for additional points. It must be the first parameter of its experiment.
 #[rustfmt::skip]
-pub const FINE: Param = param!("fine", flag, 0, "More points", "更多测量点",
-    "Measures at additional points, which takes longer.", "增加测量点，耗时也更长。");
+pub const FINE: Param = param!("fine", flag, default: 0,
+    label: ("More points", "更多测量点"),
+    help: ("Measures at additional points, which takes longer.", "增加测量点，耗时也更长。"));
 
 /// The parameters of an experiment that has only this switch.
 pub static PARAMS: [Param; 1] = [FINE];
@@ -21,12 +25,6 @@ pub fn points(params: &Params, usual: &[f64], additional: &[f64]) -> Vec<f64> {
         all.insert(all.partition_point(|other| other < x), *x);
     }
     all
-}
-
-/// A line of measured points.
-pub fn line(label: Text, tint: u8) -> Series {
-    let tint = Tint(tint);
-    Series { label, tint }
 }
 
 /// A line for each label, in the colour at the same position.
@@ -47,11 +45,6 @@ pub const fn log_axis(label: Text, unit: &'static str) -> Axis {
 
 /// The value that a theory predicts at a point, if it predicts one.
 pub type Formula = fn(&Params, f64) -> Option<f64>;
-
-/// The curve of a formula for the measured line with this index.
-pub const fn curve(label: Text, tint: u8, series: usize, value: Formula) -> Theory {
-    Theory { label, tint: Tint(tint), about: Some(series), value }
-}
 
 /// The curve of a common mistake. It belongs to no measured line.
 pub const fn wrong(label: Text, value: Formula) -> Theory {

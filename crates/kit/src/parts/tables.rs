@@ -35,83 +35,87 @@ macro_rules! given {
     };
 }
 
-/// A parameter: its key, its allowed values, its default, and its name and help in English and Chinese. Values are
-/// `flag`, `one of` some numbers, a choice `among` names (numbered from zero, or `from` another number), a range, the
-/// variants in a [`broken`] table, or the rules in a [`built`] table. `param!(latency 1..=100, 20)` is the mean
-/// delay in milliseconds that [`crate::world`] takes.
+/// A parameter of a lesson or an experiment.
+///
+/// ```text
+/// param!("task_ms", 200..=2_000 "ms", default: 1_000,
+///     label: ("A task takes", "任务用时"),
+///     help: ("On a straggler it takes ten times as long.", "在掉队者上要用十倍的时间。"))
+/// ```
+///
+/// | after the key | the values are |
+/// | --- | --- |
+/// | `1..=9`, `1..=9 "ms"` | a range, with its unit |
+/// | `flag` | off (0) and on (1) |
+/// | `one of [3, 5]` | these numbers |
+/// | `among ["name" => ("English", "中文")]` | these names, numbered from zero; `among from 1 […]` starts at one |
+/// | `variants VARIANTS` | the rows of [`broken`](crate::broken); it takes only `help` |
+/// | `built of RULES` | the rules of [`built`](crate::built); it takes nothing else |
+///
+/// `param!(latency 1..=100, default: 20)` is the mean delay in milliseconds that [`crate::world`] takes.
+/// `param!(edition, help: (…))` is the last parameter of a corrected lesson, and its help says what edition 1 does.
 #[macro_export]
 macro_rules! param {
-    (latency $low:literal..=$high:literal, $default:literal) => {
-        $crate::param!(
-            "latency_ms", $low..=$high "ms", $default, "Message delay, mean", "消息平均延迟",
-            "Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"
-        )
+    (latency $low:literal..=$high:literal, $(default:)? $default:literal) => {
+        $crate::param!("latency_ms", $low..=$high "ms", default: $default,
+            label: ("Message delay, mean", "消息平均延迟"),
+            help: ("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"))
     };
-    // The last parameter of a lesson whose protocol was corrected. Its words say what the first edition does.
-    (edition $en:literal, $zh:literal $(,)?) => {
-        $crate::param!(
-            "edition", among from 1 ["1" "As in old links" "与旧链接相同", "2" "Corrected" "已修正"], "2",
-            "Rules", "规则版本", $en, $zh
-        )
+    (edition, $($help:tt)+) => {
+        $crate::param!("edition",
+            among from 1 ["1" => ("As in old links", "与旧链接相同"), "2" => ("Corrected", "已修正")], default: "2",
+            label: ("Rules", "规则版本"), $($help)+)
     };
-    ($key:literal, flag, $default:literal, $($words:literal),+ $(,)?) => {
-        $crate::param!(@ $key, $crate::session::ParamKind::Flag, $default, $($words),+)
+    ($key:literal, flag, default: $default:literal, $($texts:tt)+) => {
+        $crate::param!(@ $key, $crate::session::ParamKind::Flag, $default, $($texts)+)
     };
-    ($key:literal, one of [$($value:literal),+], $default:literal, $($words:literal),+ $(,)?) => {
+    ($key:literal, one of [$($value:literal),+], default: $default:literal, $($texts:tt)+) => {
         $crate::param!(@ $key, $crate::session::ParamKind::Choice(const {
             &[$($crate::session::Choice {
                 value: $value,
                 name: stringify!($value),
                 label: $crate::engine::i18n::Text::new(stringify!($value), stringify!($value)),
             }),+]
-        }), $default, $($words),+)
+        }), $default, $($texts)+)
     };
-    ($key:literal, among [$($names:tt)+], $($rest:literal),+ $(,)?) => {
-        $crate::param!($key, among from 0 [$($names)+], $($rest),+)
+    ($key:literal, among [$($names:tt)+], $($rest:tt)+) => {
+        $crate::param!($key, among from 0 [$($names)+], $($rest)+)
     };
     (
-        $key:literal, among from $first:literal [$($name:literal $en:literal $zh:literal),+ $(,)?], $default:literal,
-        $($words:literal),+ $(,)?
+        $key:literal, among from $first:literal [$($name:literal => $label:tt),+ $(,)?], default: $default:literal,
+        $($texts:tt)+
     ) => {
         $crate::param!(@ $key, $crate::session::ParamKind::Choice(const {
             const NAMES: &[&str] = &[$($name),+];
             &[$($crate::session::Choice {
                 value: $crate::position(NAMES, $name) + $first,
                 name: $name,
-                label: $crate::engine::i18n::Text::new($en, $zh),
+                label: $crate::engine::i18n::Text::new $label,
             }),+]
-        }), $crate::position(&[$($name),+], $default) + $first, $($words),+)
+        }), $crate::position(&[$($name),+], $default) + $first, $($texts)+)
     };
-    ($key:literal, variants $choices:ident, $($help:literal),+ $(,)?) => {
-        $crate::param!(
-            @ $key, $crate::session::ParamKind::Choice(&$choices), 0,
-            "Broken on purpose", "故意出错", $($help),+
-        )
+    ($key:literal, variants $choices:ident, help: $help:tt $(,)?) => {
+        $crate::param!(@ $key, $crate::session::ParamKind::Choice(&$choices), 0,
+            label: ("Broken on purpose", "故意出错"), help: $help)
     };
     ($key:literal, built of $rules:ident) => {
-        $crate::param!(
-            @ $key, $crate::session::ParamKind::Rule(&$rules), 0, "Built by you", "自己搭的规则",
-            "Lines of a rule, as the tab \"Build\" puts them together.",
-            "“搭规则”一栏里选出来的各行。"
-        )
+        $crate::param!(@ $key, $crate::session::ParamKind::Rule(&$rules), 0,
+            label: ("Built by you", "自己搭的规则"),
+            help: ("Lines of a rule, as the tab \"Build\" puts them together.", "“搭规则”一栏里选出来的各行。"))
     };
-    ($key:literal, $low:literal..=$high:literal, $($rest:literal),+ $(,)?) => {
-        $crate::param!($key, $low..=$high "", $($rest),+)
+    ($key:literal, $low:literal..=$high:literal $($unit:literal)?, default: $default:literal, $($texts:tt)+) => {
+        $crate::param!(@ $key, $crate::session::ParamKind::Range($low, $high, concat!($($unit)?)), $default, $($texts)+)
     };
-    ($key:literal, $low:literal..=$high:literal $unit:literal, $default:literal, $($words:literal),+ $(,)?) => {
-        $crate::param!(
-            @ $key, $crate::session::ParamKind::Range($low, $high, $unit), $default, $($words),+
-        )
-    };
-    (@ $key:literal, $kind:expr, $default:expr, $en:literal, $zh:literal, $help_en:literal, $help_zh:literal) => {
+    (@ $key:literal, $kind:expr, $default:expr, label: $label:tt, help: $help:tt $(,)?) => {
         $crate::session::Param {
             key: $key,
-            label: $crate::engine::i18n::Text::new($en, $zh),
-            help: $crate::engine::i18n::Text::new($help_en, $help_zh),
+            label: $crate::engine::i18n::Text::new $label,
+            help: $crate::engine::i18n::Text::new $help,
             kind: $kind,
             default: $default,
         }
     };
+    ($($released:tt)+) => { $crate::positional_param!($($released)+) };
 }
 
 /// One of several short lessons: its title in English and Chinese, and the settings that choose it.
@@ -180,59 +184,96 @@ macro_rules! stories {
     };
 }
 
-/// The broken variants, one per row: the name, the label in English and Chinese, the settings to search in, the
-/// property it breaks and within how many random runs, the extra settings of the smallest run that shows it, and the
-/// seed of that run, whose script is `scripts/variant.<name>.txt`. Defines `VARIANTS` (the parameter's choices) and
-/// `BROKEN`.
+/// The correct protocol and its broken variants.
+///
+/// ```text
+/// broken! {
+///     Variant::None => { label: ("Correct", "正确的算法") }
+///     Variant::NoLease => {
+///         id: "no-lease",
+///         label: ("No lease", "没有租约"),
+///         settings: ["clients" = 2],
+///         breaks: "fresh",
+///         found_within_runs: 100,
+///         example_settings: ["nodes" = 3],
+///         example_seed: 1,
+///     }
+/// }
+/// ```
+///
+/// With the `settings`, a search under random faults must break the property within so many runs. The example is the
+/// smallest run that shows the bug. Its settings come on top, and its script is `scripts/variant.<id>.txt`. Both lists
+/// of settings are optional.
+///
+/// The macro defines `VARIANTS`, the choices of the parameter `variant`; `VARIANT_BY_CHOICE`, the protocol's variant for
+/// each choice; and `BROKEN`. Links store a row's position, so add new rows at the end.
 #[macro_export]
 macro_rules! broken {
     (
-        correct $correct_en:literal $correct_zh:literal;
-        $($name:literal $en:literal $zh:literal
-            [$($given:tt)*] breaks $property:literal in $runs:literal,
-            shown [$($shown:tt)*] by $seed:literal;)+
+        $type:ident::$correct:ident => { label: $correct_label:tt $(,)? }
+        $($variant:expr => $row:tt)+
     ) => {
-        const NAMES: &[&str] = &["none", $($name),+];
+        const VARIANT_BY_CHOICE: &[$type] = &[$type::$correct, $($variant),+];
+        $crate::broken!(@ $correct_label $($row)+);
+    };
+    (@ $correct_label:tt $({
+        id: $id:literal,
+        label: $label:tt,
+        $(settings: [$($settings:tt)*],)?
+        breaks: $property:literal,
+        found_within_runs: $runs:literal,
+        $(example_settings: [$($example_settings:tt)*],)?
+        example_seed: $seed:literal $(,)?
+    })+) => {
+        const NAMES: &[&str] = &["none", $($id),+];
 
         static VARIANTS: [$crate::session::Choice; NAMES.len()] = [
-            $crate::session::Choice {
-                value: 0,
-                name: "none",
-                label: $crate::engine::i18n::Text::new($correct_en, $correct_zh),
-            },
+            $crate::session::Choice { value: 0, name: "none", label: $crate::engine::i18n::Text::new $correct_label },
             $($crate::session::Choice {
-                value: $crate::position(NAMES, $name),
-                name: $name,
-                label: $crate::engine::i18n::Text::new($en, $zh),
+                value: $crate::position(NAMES, $id),
+                name: $id,
+                label: $crate::engine::i18n::Text::new $label,
             }),+
         ];
 
         /// The broken variants: where each is looked for, and the run that shows it.
         pub static BROKEN: [$crate::session::Breakage; NAMES.len() - 1] = [
             $($crate::session::Breakage {
-                variant: $name,
-                params: $crate::given![
-                    $crate::given![$($given)*]; "variant" = $name
-                ],
+                variant: $id,
+                params: $crate::given![$crate::given![$($($settings)*)?]; "variant" = $id],
                 property: $property,
                 runs_max: $runs,
                 shown_in: $crate::given![
-                    $crate::given![$($given)*],
-                    $crate::given![$($shown)*]; "variant" = $name
+                    $crate::given![$($($settings)*)?],
+                    $crate::given![$($($example_settings)*)?]; "variant" = $id
                 ],
                 seed: $seed,
-                script: $crate::script!("variant.", $name, ".txt"),
+                script: $crate::script!("variant.", $id, ".txt"),
             }),+
         ];
     };
+    (correct $($released:tt)+) => { $crate::positional_broken!($($released)+); };
 }
 
-/// The rules that a learner can build, each with its lines: the line's role in the rule, its name, and the protocol
-/// variant that omits or adds it. `in` introduces settings, applied on top of those of the rule's task, in which the
-/// search finds each mistake quickly. Defines `RULES`.
+/// The rules that a learner can put together from lines, in the tab *Build*. Defines `RULES`.
+///
+/// ```text
+/// built! {
+///     rule "fencing", search_settings: ["clients" = 2] {
+///         line "stop" => { role: Needed, if_left_out: Variant::IgnoresLease }
+///         line "restart" => { role: Wrong, if_included: Variant::LeaseAtRestart }
+///     }
+/// }
+/// ```
+///
+/// A line has its [role](crate::session::Part), and the variant that the protocol runs if a needed line is left out, or
+/// another line is included. The optional `search_settings` come on top of those of the rule's task, so that the search
+/// finds each mistake quickly.
 #[macro_export]
 macro_rules! built {
-    ($($rule:literal $(in [$($key:literal = $value:literal),+])? { $($part:ident $line:literal $variant:path;)+ })+) => {
+    ($(rule $rule:literal $(, search_settings: [$($key:literal = $value:literal),+])? {
+        $(line $line:literal => { role: $role:ident, $condition:ident: $variant:path })+
+    })+) => {
         /// The rules that a learner can build.
         pub static RULES: [$crate::session::Rule; const { [$($rule),+].len() }] = [
             $($crate::session::Rule {
@@ -240,30 +281,35 @@ macro_rules! built {
                 tried_in: &[$($(($key, concat!($value))),+)?],
                 lines: &[$($crate::session::Line {
                     id: $line,
-                    part: $crate::session::Part::$part,
+                    part: $crate::built!(@role $role $condition),
                     variant: stringify!($variant),
                     number: $variant as u32,
                 }),+],
             }),+
         ];
     };
+    (@role Needed if_left_out) => { $crate::session::Part::Needed };
+    (@role Wrong if_included) => { $crate::session::Part::Wrong };
+    (@role Idle if_included) => { $crate::session::Part::Idle };
+    (@role $role:ident released) => { $crate::session::Part::$role };
+    ($rule:literal $($released:tt)+) => { $crate::positional_built!($rule $($released)+); };
 }
 
-/// A task: its id, the settings that it is set in, and its goal. That is the lines of a [`checklist`](crate::checklist!),
+/// A task: its id, the `settings:` that it is set in, and its goal. That is the lines of a [`checklist`](crate::checklist!),
 /// or `breaks "property"`, or `breaks "property" after` a checklist of milestones, or any monitor. Its scripts are
 /// `scripts/<id>.txt`, which solves it, and `scripts/<id>.tempting.txt`, which does not.
 #[macro_export]
 macro_rules! task {
-    ($id:literal, [$($given:tt)*], |$($lines:tt)+) => {
+    ($id:literal, $(settings:)? [$($given:tt)*], |$($lines:tt)+) => {
         $crate::task!($id, [$($given)*], $crate::checklist!(|$($lines)+))
     };
-    ($id:literal, [$($given:tt)*], breaks $property:literal after $($lines:tt)+) => {
+    ($id:literal, $(settings:)? [$($given:tt)*], breaks $property:literal after $($lines:tt)+) => {
         $crate::task!(
             @ $id, $crate::given![$($given)*],
             $crate::checklist!($($lines)+).leading_to($crate::breaks::<This>($id, $crate::given![$($given)*], $property))
         )
     };
-    ($id:literal, [$($given:tt)*], breaks $property:literal) => {
+    ($id:literal, $(settings:)? [$($given:tt)*], breaks $property:literal) => {
         $crate::task!(
             @ $id, $crate::given![$($given)*],
             $crate::breaks::<This>(
@@ -271,7 +317,7 @@ macro_rules! task {
             )
         )
     };
-    ($id:literal, [$($given:tt)*], $monitor:expr) => {
+    ($id:literal, $(settings:)? [$($given:tt)*], $monitor:expr) => {
         $crate::task!(
             @ $id, $crate::given![$($given)*],
             $crate::goal($id, $monitor)
@@ -288,17 +334,17 @@ macro_rules! task {
     };
 }
 
-/// The refutation of a common mistake: its id, the name of the script, the settings of the run,
+/// The refutation of a common mistake: its id, the name of its `script:`, the `settings:` of the run,
 /// and what the run shows: `|world, step| TEST`, `solves "task"`, `breaks "property"`, or a monitor.
 #[macro_export]
 macro_rules! mistake {
-    ($id:literal, $script:literal, [$($given:tt)*], |$($test:tt)+) => {
+    ($id:literal, $(script:)? $script:literal, $(settings:)? [$($given:tt)*], |$($test:tt)+) => {
         $crate::mistake!($id, $script, [$($given)*], $crate::when::<<This as $crate::session::Lesson>::P>(|$($test)+))
     };
-    ($id:literal, $script:literal, [$($given:tt)*], solves $task:literal) => {
+    ($id:literal, $(script:)? $script:literal, $(settings:)? [$($given:tt)*], solves $task:literal) => {
         $crate::mistake!(@ $id, $script, $crate::given![$($given)*], $crate::solves::<This>($id, $task))
     };
-    ($id:literal, $script:literal, [$($given:tt)*], breaks $property:literal) => {
+    ($id:literal, $(script:)? $script:literal, $(settings:)? [$($given:tt)*], breaks $property:literal) => {
         $crate::mistake!(
             @ $id, $script, $crate::given![$($given)*],
             $crate::breaks::<This>(
@@ -306,7 +352,7 @@ macro_rules! mistake {
             )
         )
     };
-    ($id:literal, $script:literal, [$($given:tt)*], $monitor:expr) => {
+    ($id:literal, $(script:)? $script:literal, $(settings:)? [$($given:tt)*], $monitor:expr) => {
         $crate::mistake!(
             @ $id, $script, $crate::given![$($given)*],
             $crate::goal($id, $monitor)

@@ -48,7 +48,7 @@ pub(crate) use table::Source;
 pub use table::{Column, NodeTable};
 pub use waterfall::{Axis, Span, SpanId, SpanRow, span_rows};
 pub use way::Way;
-pub use zone::{Form, Spot, Zone};
+pub use zone::{Extent, Form, Spot, Zone};
 
 use engine::sim::{Leg, LossReason, MessageId, Micros, NodeId};
 use std::rc::Rc;

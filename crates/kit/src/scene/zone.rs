@@ -1,6 +1,7 @@
 //! Where a lesson's nodes stand, on a wide stage and on a tall one.
 
 use super::{Area, Point};
+use core::ops::RangeInclusive;
 use engine::sim::NodeId;
 
 /// How the nodes of a zone fill its [`Spot`].
@@ -37,21 +38,33 @@ pub struct Spot {
 }
 
 impl Spot {
-    /// Plates with so many facts between two corners: left, top, right, bottom.
-    pub const fn new([left, top, right, bottom]: [f64; 4], width_px: f64, rows: u8) -> Self {
-        Self {
-            from: Point { x: left, y: top },
-            to: Point { x: right, y: bottom },
-            width_px,
-            rows,
-            large: false,
-            stacked: false,
-        }
+    /// The whole stage, for nodes that are drawn as dots, or for a backdrop. The other methods narrow it, and give the
+    /// nodes boxes: `Spot::on_stage().x(0.5).y(0.0..=1.0).box_width_px(210.0).box_rows(3)` is a column in the middle.
+    pub const fn on_stage() -> Self {
+        let (from, to) = (Point { x: 0.0, y: 0.0 }, Point { x: 1.0, y: 1.0 });
+        Self { from, to, width_px: 0.0, rows: 0, large: false, stacked: false }
     }
 
-    /// Dots between two corners, for a crowd; also the place of a backdrop.
-    pub const fn dots(corners: [f64; 4]) -> Self {
-        Self::new(corners, 0.0, 0)
+    /// The horizontal position or range, where 0 is the left edge of the stage and 1 the right edge.
+    pub fn x(mut self, x: impl Into<Extent>) -> Self {
+        Extent { first: self.from.x, last: self.to.x } = x.into();
+        self
+    }
+
+    /// The vertical position or range, where 0 is the top of the stage and 1 the bottom.
+    pub fn y(mut self, y: impl Into<Extent>) -> Self {
+        Extent { first: self.from.y, last: self.to.y } = y.into();
+        self
+    }
+
+    /// Draws each node as a box of this width.
+    pub const fn box_width_px(self, width_px: f64) -> Self {
+        Self { width_px, ..self }
+    }
+
+    /// Gives each box room for so many facts below the node's name, at most three.
+    pub const fn box_rows(self, rows: u8) -> Self {
+        Self { rows, ..self }
     }
 
     /// The same with large plates, for a stage of up to four.
@@ -62,6 +75,26 @@ impl Spot {
     /// The same with each value below its label, so that five plates have room side by side on a phone.
     pub const fn stacked(self) -> Self {
         Self { stacked: true, ..self }
+    }
+}
+
+/// One coordinate of a [`Spot`]: a number, or a range from the first node to the last.
+#[derive(Copy, Clone, Debug)]
+pub struct Extent {
+    first: f64,
+    last: f64,
+}
+
+impl From<f64> for Extent {
+    fn from(at: f64) -> Self {
+        Self { first: at, last: at }
+    }
+}
+
+impl From<RangeInclusive<f64>> for Extent {
+    fn from(range: RangeInclusive<f64>) -> Self {
+        let (first, last) = range.into_inner();
+        Self { first, last }
     }
 }
 
@@ -86,9 +119,20 @@ pub struct Zone {
 }
 
 impl Zone {
-    /// These nodes in this form, on a wide stage and on a tall one.
-    pub fn new(form: Form, nodes: impl IntoIterator<Item = NodeId>, wide: Spot, tall: Spot) -> Self {
+    /// These nodes in this form. They are dots all over the stage, until the next two methods give them a spot.
+    pub fn of(form: Form, nodes: impl IntoIterator<Item = NodeId>) -> Self {
+        let (wide, tall) = (Spot::on_stage(), Spot::on_stage());
         Self { nodes: nodes.into_iter().collect(), form, wide, tall, caption: "", aside: false, comes_later: false }
+    }
+
+    /// Where the nodes stand on a laptop or a projector.
+    pub fn on_laptop(self, wide: Spot) -> Self {
+        Self { wide, ..self }
+    }
+
+    /// Where the nodes stand on a phone.
+    pub fn on_phone(self, tall: Spot) -> Self {
+        Self { tall, ..self }
     }
 
     /// The same zone under a caption.

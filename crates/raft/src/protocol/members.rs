@@ -25,8 +25,8 @@ const FIRST_KEY: u8 = 128;
 
 /// A server joins or leaves.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Change {
-    /// The server.
     pub server: NodeId,
     /// Whether it joins.
     pub joins: bool,

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 /// Everything that travels. The sender of a message is the paper's `candidateId` or `leaderId`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// A candidate asks for a vote (figure 2).
     RequestVote(RequestVote),
@@ -25,7 +26,6 @@ pub enum Message {
     ClientRequest {
         /// The client's number for the request, the same when it is retried.
         sequence: u64,
-        /// The command.
         command: Command,
     },
     /// A leader answers a client.
@@ -198,6 +198,7 @@ pub enum Timer {
 
 /// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// It heard from no leader for too long, and asks whether it would win a new term.
     AskedForPreVotes {
@@ -205,29 +206,21 @@ pub enum Note {
         next_term: Term,
     },
     /// It heard from no leader for too long, and started a term.
-    BecameCandidate {
-        /// The term.
-        term: Term,
-    },
+    BecameCandidate { term: Term },
     /// It gave its vote away.
     VoteGranted {
-        /// The term.
         term: Term,
         /// The candidate.
         to: NodeId,
     },
     /// It refused a candidate whose log is less up to date than its own.
     VoteRefusedOldLog {
-        /// The term.
         term: Term,
         /// The candidate.
         to: NodeId,
     },
     /// It won its term.
-    BecameLeader {
-        /// The term.
-        term: Term,
-    },
+    BecameLeader { term: Term },
     /// It led or was a candidate, and learned of a leader or of a later term.
     SteppedDown {
         /// The term that it is in now.
@@ -259,7 +252,6 @@ pub enum Note {
     },
     /// It met a request that had been applied before, and did not apply it again.
     DuplicateIgnored {
-        /// The client.
         client: NodeId,
         /// The client's number for the request.
         sequence: u64,
@@ -289,7 +281,6 @@ pub enum Note {
     NotAClient,
     /// It leads, and answered a read from its own state.
     ReadAnswered {
-        /// The client.
         client: NodeId,
         /// The client's number for the request.
         sequence: u64,
@@ -297,10 +288,7 @@ pub enum Note {
         index: Index,
     },
     /// It is the leader, but cannot let this server join or leave yet.
-    ChangeDeferred {
-        /// The server.
-        server: NodeId,
-    },
+    ChangeDeferred { server: NodeId },
     /// It has replaced a prefix of its log with its own snapshot.
     Compacted {
         /// The index of the last entry that it covers.

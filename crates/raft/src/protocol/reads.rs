@@ -28,8 +28,8 @@ pub enum Reads {
 
 /// A read that waits until the leader may answer it.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Read {
-    /// The client.
     pub client: NodeId,
     /// The client's number for the request.
     pub sequence: u64,

@@ -59,8 +59,8 @@ pub enum Role {
 
 /// A server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Server {
-    /// Its role.
     pub role: Role,
     /// The latest term that it has seen; also on disk.
     pub current_term: Term,

@@ -20,11 +20,19 @@ use kit::session::{
 pub struct Bench;
 
 pub static PARAMS: [Param; 4] = [
-    param!("assignment", 0..=9, 0, "", "", "", ""),
-    param!("busy", flag, 0, "", "", "", ""),
+    param!("assignment", 0..=9, default: 0,
+        label: ("", ""),
+        help: ("", "")),
+    param!("busy", flag, default: 0,
+        label: ("", ""),
+        help: ("", "")),
     // Zero stands for the assignment's own number.
-    param!("servers", 0..=5, 0, "", "", "", ""),
-    param!("unlucky", flag, 0, "", "", "", ""),
+    param!("servers", 0..=5, default: 0,
+        label: ("", ""),
+        help: ("", "")),
+    param!("unlucky", flag, default: 0,
+        label: ("", ""),
+        help: ("", "")),
 ];
 
 static ROLES: [Role; 1] = [Role::new(0, "leader", Text::new("the leader", "领导者"))];

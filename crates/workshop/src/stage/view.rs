@@ -99,28 +99,35 @@ impl Picture for Bench {
     }
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         let (count, clients) = (assignment(params).servers, assignment(params).clients);
-        let servers = |form, wide, tall| Zone::new(form, (0..count).map(NodeId), wide, tall);
+        let servers = |form, wide, tall| Zone::of(form, (0..count).map(NodeId)).on_laptop(wide).on_phone(tall);
         let servers = match count {
             1 => servers(
                 Form::Line,
-                Spot::new([0.92, 0.5, 0.92, 0.5], 230.0, 3),
-                Spot::new([0.5, 0.0, 0.5, 0.0], 240.0, 3),
+                Spot::on_stage().x(0.92).y(0.5).box_width_px(230.0).box_rows(3),
+                Spot::on_stage().x(0.5).y(0.0).box_width_px(240.0).box_rows(3),
             ),
-            CROWD.. => servers(Form::Ring, Spot::dots([0.27, 0.03, 0.98, 0.98]), Spot::dots([0.02, 0.03, 0.98, 0.74]))
-                .captioned(lang.pick("Servers", "服务器")),
+            CROWD.. => servers(
+                Form::Ring,
+                Spot::on_stage().x(0.27..=0.98).y(0.03..=0.98),
+                Spot::on_stage().x(0.02..=0.98).y(0.03..=0.74),
+            )
+            .captioned(lang.pick("Servers", "服务器")),
             5.. => servers(
                 Form::Ring,
-                Spot::new([0.27, 0.0, 1.0, 1.0], 156.0, 2),
-                Spot::new([0.0, 0.0, 1.0, 0.68], 122.0, 1),
+                Spot::on_stage().x(0.27..=1.0).y(0.0..=1.0).box_width_px(156.0).box_rows(2),
+                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.68).box_width_px(122.0).box_rows(1),
             ),
             _ => servers(
                 Form::Ring,
-                Spot::new([0.32, 0.0, 1.0, 1.0], 176.0, 3),
-                Spot::new([0.0, 0.0, 1.0, 0.6], 128.0, 2),
+                Spot::on_stage().x(0.32..=1.0).y(0.0..=1.0).box_width_px(176.0).box_rows(3),
+                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.6).box_width_px(128.0).box_rows(2),
             ),
         };
-        let (wide, tall) = (Spot::new([0.0, 0.06, 0.0, 0.94], 132.0, 1), Spot::new([0.0, 1.0, 1.0, 1.0], 118.0, 1));
-        vec![servers, Zone::new(Form::Line, (count..count + clients).map(NodeId), wide, tall)]
+        let (wide, tall) = (
+            Spot::on_stage().x(0.0).y(0.06..=0.94).box_width_px(132.0).box_rows(1),
+            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(118.0).box_rows(1),
+        );
+        vec![servers, Zone::of(Form::Line, (count..count + clients).map(NodeId)).on_laptop(wide).on_phone(tall)]
     }
     fn kind(world: &World<Workshop>, id: NodeId, lang: Lang) -> NodeKind {
         match (Self::is_server(world, id), world.protocol().assignment.ops) {

@@ -7,8 +7,8 @@ use litemap::LiteMap;
 /// A message that is repeated until all its receivers have confirmed it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Unconfirmed {
-    /// The message.
     pub message: Message,
     /// The receivers that have not confirmed.
     pub silent: Vec<NodeId>,

@@ -10,7 +10,7 @@ use engine::sim::{Input, Micros, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, everybody_runs, given, noted, on_note, question, told, track};
+use kit::{Question, ask, everybody_runs, given, noted, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "causal",
@@ -31,7 +31,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![post(seen, P2, P3), seen.fact(P3, "held"), post(seen, P1, P3)]),
     Card::new("released", |world, _| chat(world, P3).len() >= 2)
         .pins(|seen| vec![post(seen, P1, P3), seen.fact(P3, "earlier"), seen.fact(P3, "last")])
-        .replay(given!["order" = "fifo"], Micros::from_ms(80), shown_at_p3),
+        .offer_replay(given!["order" = "fifo"], shown_at_p3)
+        .compare_outcomes_after(Micros::from_ms(80)),
 ];
 
 fn ask_slowly(world: &World<Broadcast>) -> Option<Input> {
@@ -51,8 +52,18 @@ const EARLY: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
     vec![
-        question("first", p1_asks, |_| FIRST.to_vec(), first_at_p3, 5, 2),
-        question("early", p2_answers, |_| EARLY.to_vec(), fate_of_answer, 5, 2),
+        Question::<Broadcast>::new("first")
+            .asked_when(p1_asks)
+            .options(|_| FIRST.to_vec())
+            .answer(first_at_p3)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Broadcast>::new("early")
+            .asked_when(p2_answers)
+            .options(|_| EARLY.to_vec())
+            .answer(fate_of_answer)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

@@ -8,7 +8,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{ask, crash, everybody_runs, given, is_down, no_or_yes, noted, on_note, question, told, track};
+use kit::{NO, Question, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "reliable",
@@ -25,7 +25,7 @@ const CARDS: &[Card] = &[
     Card::new("group", everybody_runs).pins(|seen| vec![members(seen), seen.node(P1)]),
     Card::new("half", on_note!(Note::Posted(_)))
         .act(post_past_one)
-        .pins(|seen| vec![seen.fact(P1, "last"), post(seen, P1, P2), seen.at_end(Subject::Link(P1, P3))]),
+        .pins(|seen| vec![seen.fact(P1, "last"), post(seen, P1, P2), seen.once_card_reached(Subject::Link(P1, P3))]),
     Card::new("gone", |world, _| is_down(world, P1))
         .act(|world| crash(world, P1))
         .pins(|seen| vec![seen.node(P1), seen.fact(P3, "last")]),
@@ -33,7 +33,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(P2, "last"), post(seen, P2, P3)]),
     Card::new("reached", |world, _| !chat(world, P3).is_empty())
         .pins(|seen| vec![post(seen, P2, P3), seen.fact(P3, "last")])
-        .replay(given!["spread" = "retry"], Micros::from_ms(100), shown_at_p3),
+        .offer_replay(given!["spread" = "retry"], shown_at_p3)
+        .compare_outcomes_after(Micros::from_ms(100)),
     Card::new("twice", on_note!(Note::Ignored(_)))
         .pins(|seen| vec![post(seen, P3, P2), seen.fact(P2, "last"), seen.node(P1)]),
 ];
@@ -53,8 +54,18 @@ const AGAIN: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
     vec![
-        question("orphan", is_orphaned, no_or_yes, |world, _| chat(world, P3).first().map(|_| 1), 5, 0),
-        question("again", p3_relays, |_| AGAIN.to_vec(), fate_of_copy, 5, 2),
+        Question::<Broadcast>::new("orphan")
+            .asked_when(is_orphaned)
+            .options(no_or_yes)
+            .answer(|world, _| chat(world, P3).first().map(|_| 1))
+            .within(Micros::from_s(5))
+            .otherwise(NO),
+        Question::<Broadcast>::new("again")
+            .asked_when(p3_relays)
+            .options(|_| AGAIN.to_vec())
+            .answer(fate_of_copy)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{ask, crash, everybody_runs, given, is_down, no_or_yes, noted, question, restart_somebody, track};
+use kit::{NO, Question, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, restart_somebody, track};
 
 pub const SCRIPT: Script =
     Script::new("total", track!("Two at once", "同时发帖", ["order" = "total", "spread" = "retry"]), CARDS, questions)
@@ -22,11 +22,10 @@ const CARDS: &[Card] = &[
     Card::new("placed", |world, _| chat(world, P1).len() >= 2).pins(|seen| {
         vec![seen.fact(P1, "earlier"), seen.messages(|it| it.from == P1 && matches!(it.payload, Message::Post(_)))]
     }),
-    Card::new("same", |world, _| all_show(world, 2)).pins(|seen| vec![chats(seen), seen.node(P1)]).replay(
-        given!["order" = "causal"],
-        Micros::from_ms(80),
-        compare_orders,
-    ),
+    Card::new("same", |world, _| all_show(world, 2))
+        .pins(|seen| vec![chats(seen), seen.node(P1)])
+        .offer_replay(given!["order" = "causal"], compare_orders)
+        .compare_outcomes_after(Micros::from_ms(80)),
     Card::new("stopped", repeats_in_vain)
         .act(|world| crash(world, P1).or(posts(world, P2, 2)))
         .pins(|seen| vec![seen.node(P1), requests(seen), seen.node(P2)]),
@@ -40,7 +39,7 @@ fn requests(seen: &Seen<'_, Broadcast>) -> Option<Subject> {
 }
 
 fn chats(seen: &Seen<'_, Broadcast>) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.ids().collect(), "last"))
+    seen.once_card_reached(Subject::Facts(seen.world.ids().collect(), "last"))
 }
 
 fn compare_orders(world: &World<Broadcast>, lang: Lang) -> String {
@@ -69,8 +68,18 @@ fn repeats_in_vain(world: &World<Broadcast>, records: Step) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
     vec![
-        question("same", both_have_posted, no_or_yes, is_same_order, 5, 0),
-        question("alone", posts_without_sequencer, no_or_yes, shows_own_post, 5, 0),
+        Question::<Broadcast>::new("same")
+            .asked_when(both_have_posted)
+            .options(no_or_yes)
+            .answer(is_same_order)
+            .within(Micros::from_s(5))
+            .otherwise(NO),
+        Question::<Broadcast>::new("alone")
+            .asked_when(posts_without_sequencer)
+            .options(no_or_yes)
+            .answer(shows_own_post)
+            .within(Micros::from_s(5))
+            .otherwise(NO),
     ]
 }
 

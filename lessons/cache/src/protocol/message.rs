@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 /// What nodes send. An answer has the `op` of what it answers.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub enum Message {
     /// To the cache: what is the price?
     Get {
@@ -16,7 +17,6 @@ pub enum Message {
     Hit {
         /// The asker's number for its operation.
         op: u64,
-        /// The price.
         price: u32,
     },
     /// The cache lacks it: fetch it, and store it with this lease.
@@ -40,7 +40,6 @@ pub enum Message {
     Price {
         /// The asker's number for its operation.
         op: u64,
-        /// The price.
         price: u32,
     },
     /// To the cache: keep this price.
@@ -49,7 +48,6 @@ pub enum Message {
         op: u64,
         /// The lease; `None` only in broken variants.
         lease: Option<u64>,
-        /// The price.
         price: u32,
     },
     /// The cache has stored it.
@@ -71,7 +69,6 @@ pub enum Message {
     Written {
         /// The asker's number for its operation.
         op: u64,
-        /// The price.
         price: u32,
     },
     /// To the cache: forget the price, and void the lease.

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, no_or_yes, on_note, question, told, track};
+use kit::{NO, Question, everybody_runs, given, no_or_yes, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "herd",
@@ -34,7 +34,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Store { .. })), cached(seen)]),
     Card::new("served", |world, _| open(world).next().is_none())
         .pins(|seen| vec![seen.facts(&apps(seen), "price"), load(seen)])
-        .replay(given!["variant" = "no-lease"], Micros::from_ms(50), queries_made),
+        .offer_replay(given!["variant" = "no-lease"], queries_made)
+        .compare_outcomes_after(Micros::from_ms(50)),
 ];
 
 fn apps(seen: &Seen<'_, LookAside>) -> Vec<NodeId> {
@@ -74,8 +75,18 @@ const QUERIES: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
     vec![
-        question("queries", all_have_begun, |_| QUERIES.to_vec(), count_of_queries, 5, 3),
-        question("more", on_note!(Note::Stored(_)), no_or_yes, |_, step| told(step, is_query), 2, 0),
+        Question::<LookAside>::new("queries")
+            .asked_when(all_have_begun)
+            .options(|_| QUERIES.to_vec())
+            .answer(count_of_queries)
+            .within(Micros::from_s(5))
+            .otherwise(3),
+        Question::<LookAside>::new("more")
+            .asked_when(on_note!(Note::Stored(_)))
+            .options(no_or_yes)
+            .answer(|_, step| told(step, is_query))
+            .within(Micros::from_s(2))
+            .otherwise(NO),
     ]
 }
 

@@ -10,7 +10,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, everybody_runs, given, noted, on_note, phrases, question, told, track};
+use kit::{Question, ask, everybody_runs, given, noted, on_note, phrases, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "late-store",
@@ -49,7 +49,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![seen.fact(A2, "lease"), seen.all_carrying(|it| matches!(it, Message::Store { .. })), cached(seen)]
         })
-        .replay(given!["variant" = "no-lease"], Micros::from_ms(100), prices),
+        .offer_replay(given!["variant" = "no-lease"], prices)
+        .compare_outcomes_after(Micros::from_ms(100)),
 ];
 
 fn is_paused(world: &World<LookAside>) -> bool {
@@ -66,8 +67,18 @@ const STORE: &[Text] =
 
 fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
     vec![
-        question("delete", writes_during_lease, |_| DELETE.to_vec(), effect_of_delete, 5, 0),
-        question("late", offers_old_price, |_| STORE.to_vec(), fate_of_store, 5, 2),
+        Question::<LookAside>::new("delete")
+            .asked_when(writes_during_lease)
+            .options(|_| DELETE.to_vec())
+            .answer(effect_of_delete)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<LookAside>::new("late")
+            .asked_when(offers_old_price)
+            .options(|_| STORE.to_vec())
+            .answer(fate_of_store)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

@@ -7,7 +7,7 @@ use crate::protocol::{CACHE, DATABASE, LookAside, Note, Reply, Request};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, World};
 use kit::session::{Lesson, Params, Prediction};
-use kit::{answers, crash, everybody_runs, given, is_down, no_or_yes, on_note, question, track};
+use kit::{NO, Question, YES, answers, crash, everybody_runs, given, is_down, no_or_yes, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "writer",
@@ -35,7 +35,8 @@ const CARDS: &[Card] = &[
     Card::new("current", is_answered)
         .act(|world| nth(world, A1, 3, Request::Read))
         .pins(|seen| vec![seen.fact(A1, "price"), cached(seen)])
-        .replay(given!["database_deletes" = "off"], Micros::from_ms(50), prices),
+        .offer_replay(given!["database_deletes" = "off"], prices)
+        .compare_outcomes_after(Micros::from_ms(50)),
 ];
 
 /// Long enough for a read to come before the database's delete.
@@ -60,8 +61,18 @@ const AGES: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
     vec![
-        question("orphan", is_orphaned, no_or_yes, |world, _| stale(world).is_none().then_some(1), 5, 0),
-        question("between", reads_while_stale, |_| AGES.to_vec(), age, 5, 2),
+        Question::<LookAside>::new("orphan")
+            .asked_when(is_orphaned)
+            .options(no_or_yes)
+            .answer(|world, _| stale(world).is_none().then_some(YES))
+            .within(Micros::from_s(5))
+            .otherwise(NO),
+        Question::<LookAside>::new("between")
+            .asked_when(reads_while_stale)
+            .options(|_| AGES.to_vec())
+            .answer(age)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 /// An order to move money. Accounts and processes are numbered from zero.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Transfer {
-    /// The amount.
     pub amount: u8,
     /// The payer.
     pub from: u8,
@@ -50,12 +50,12 @@ pub type Session = (u32, Reply);
 
 /// Money in transit between two processes.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Payment {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The amount.
     pub amount: u32,
     /// Its position among the payments of its channel, from one.
     pub number: u32,

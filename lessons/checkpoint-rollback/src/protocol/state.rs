@@ -35,8 +35,8 @@ pub struct State {
 
 /// One process's share of a snapshot or a recovery line.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
+#[allow(missing_docs)]
 pub struct Part {
-    /// Its state.
     pub state: State,
     /// The payments recorded in its incoming channels.
     pub caught: Vec<Payment>,

@@ -15,10 +15,10 @@ pub type Lsn = u32;
 
 /// A change to one account.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Change {
     /// The transaction.
     pub txn: Lsn,
-    /// The account.
     pub account: u8,
     /// The old balance, for undo.
     pub before: i32,

@@ -10,7 +10,9 @@ use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, RULE, Rule};
-use kit::{Setting, ask, crash, everybody_runs, given, is_down, no_or_yes, notes, question, restart_somebody, track};
+use kit::{
+    NO, Question, Setting, ask, crash, everybody_runs, given, is_down, no_or_yes, notes, restart_somebody, track,
+};
 
 pub const SCRIPT: Script =
     Script::new("domino", track!("The domino effect", "多米诺效应", ["mode" = "checkpoints"]), CARDS, questions)
@@ -38,7 +40,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("resume", |world, _| is_working(world))
         .pins(|seen| vec![sight(seen, Sight::Headline), sight(seen, Sight::Work(0)), sight(seen, Sight::Work(2))])
-        .replay(given!["policy" = "index"], Micros::ZERO, surviving_payments),
+        .offer_replay(given!["policy" = "index"], surviving_payments),
 ];
 
 fn all_saved(world: &Sim, _: &Step) -> bool {
@@ -52,24 +54,21 @@ fn surviving_payments(world: &Sim, lang: Lang) -> String {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
-    let question = question::<Bank>;
     vec![
-        question(
-            "how-far",
-            |_, records| has!(records, Note::Stopping(_)),
-            |_| vec![Text::new("none", "零个"), Text::new("one", "一个"), Text::new("two or more", "至少两个")],
-            |_, records| Some(restored(records, P1)?.0.min(2) as usize),
-            30,
-            0,
-        ),
-        question(
-            "bystander",
-            |world, records| world.protocol().processes > 2 && has!(records, Note::Orphan(..)),
-            no_or_yes,
-            |_, records| Some((!restored(records, NodeId(2))?.1).into()),
-            30,
-            0,
-        ),
+        Question::<Bank>::new("how-far")
+            .asked_when(|_, records| has!(records, Note::Stopping(_)))
+            .options(|_| {
+                vec![Text::new("none", "零个"), Text::new("one", "一个"), Text::new("two or more", "至少两个")]
+            })
+            .answer(|_, records| Some(restored(records, P1)?.0.min(2) as usize))
+            .within(Micros::from_s(30))
+            .otherwise(0),
+        Question::<Bank>::new("bystander")
+            .asked_when(|world, records| world.protocol().processes > 2 && has!(records, Note::Orphan(..)))
+            .options(no_or_yes)
+            .answer(|_, records| Some((!restored(records, NodeId(2))?.1).into()))
+            .within(Micros::from_s(30))
+            .otherwise(NO),
     ]
 }
 

@@ -8,7 +8,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, everybody_runs, is_down, no_or_yes, notes, question, restart_somebody, track};
+use kit::{NO, Question, crash, everybody_runs, is_down, no_or_yes, notes, restart_somebody, track};
 
 pub const SCRIPT: Script =
     Script::new("snapshots", track!("Snapshots", "快照", ["mode" = "snapshots"]), CARDS, questions);
@@ -33,7 +33,7 @@ const CARDS: &[Card] = &[
         .act(|world| pay_in_snapshot(world, 3, 1, 0))
         .pins(|seen| vec![pays(seen, P2), seen.fact(P2, "recorded"), seen.fact(P1, "transit")]),
     Card::new("complete", |_, records| has!(records, Note::Complete(_)))
-        .pins(|seen| vec![seen.at_end(of_all(seen, "recorded")), seen.fact(keeper(seen), "total")]),
+        .pins(|seen| vec![seen.once_card_reached(of_all(seen, "recorded")), seen.fact(keeper(seen), "total")]),
     Card::new("fail", |world, _| is_down(world, P2))
         .act(|world| crash(world, P2))
         .pins(|seen| vec![seen.node(P2), seen.fact(keeper(seen), "total")]),
@@ -67,23 +67,25 @@ fn pays_behind_marker(world: &Sim, records: &Step) -> bool {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
-    let question = question::<Bank>;
     vec![
-        question("which-channel", pays_behind_marker, no_or_yes, has_late_payment, 10, 0),
-        question(
-            "what-sum",
-            |_, records| has!(records, Note::Caught(_)),
-            |world| {
+        Question::<Bank>::new("which-channel")
+            .asked_when(pays_behind_marker)
+            .options(no_or_yes)
+            .answer(has_late_payment)
+            .within(Micros::from_s(10))
+            .otherwise(NO),
+        Question::<Bank>::new("what-sum")
+            .asked_when(|_, records| has!(records, Note::Caught(_)))
+            .options(|world| {
                 let sum = |sign| Text::same(format!("{sign} {}", total(world)));
                 vec![sum("<"), sum("="), sum(">"), Text::new("no complete snapshot", "没有完整的快照")]
-            },
-            |world, records| {
+            })
+            .answer(|world, records| {
                 let (held, moving) = recorded(completed(world, records)?);
                 Some(((held + moving - total(world)).signum() + 1) as usize)
-            },
-            10,
-            3,
-        ),
+            })
+            .within(Micros::from_s(10))
+            .otherwise(3),
     ]
 }
 

@@ -9,7 +9,9 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeId, Payload};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, crash, crashed, everybody_runs, given, no_or_yes, question, restart_somebody, restarted, track};
+use kit::{
+    NO, Question, YES, ask, crash, crashed, everybody_runs, given, no_or_yes, restart_somebody, restarted, track,
+};
 
 pub const SCRIPT: Script =
     Script::new("wal", track!("Write-ahead log", "预写日志", ["mode" = "wal"]), CARDS, questions);
@@ -38,7 +40,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("open", |world, _| is_working(world))
         .pins(|seen| vec![sight(seen, Sight::InMemory(0)), sight(seen, Sight::InMemory(1)), seen.node(NodeId(2))])
-        .replay(given!["variant" = "redo-blind"], Micros::ZERO, sum_of_accounts),
+        .offer_replay(given!["variant" = "redo-blind"], sum_of_accounts),
 ];
 
 fn record(seen: &Seen<'_, Bank>, status: Status) -> Option<Subject> {
@@ -75,25 +77,25 @@ fn is_stolen(world: &Sim, _: &Step) -> bool {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
-    let question = question::<Bank>;
     vec![
-        question("in-table", updates, no_or_yes, |world, records| is_in_table(world, records).map(usize::from), 10, 0),
-        question(
-            "in-or-out",
-            |world, records| undo_has_begun(world, records) == Some(false),
-            no_or_yes,
-            |_, records| has!(records, Note::Logged(_, Entry::End(_))).then_some(0),
-            120,
-            1,
-        ),
-        question(
-            "again",
-            |world, records| undo_has_begun(world, records) == Some(true),
-            no_or_yes,
-            undoes_twice,
-            120,
-            0,
-        ),
+        Question::<Bank>::new("in-table")
+            .asked_when(updates)
+            .options(no_or_yes)
+            .answer(|world, records| is_in_table(world, records).map(usize::from))
+            .within(Micros::from_s(10))
+            .otherwise(NO),
+        Question::<Bank>::new("in-or-out")
+            .asked_when(|world, records| undo_has_begun(world, records) == Some(false))
+            .options(no_or_yes)
+            .answer(|_, records| has!(records, Note::Logged(_, Entry::End(_))).then_some(NO))
+            .within(Micros::from_s(120))
+            .otherwise(YES),
+        Question::<Bank>::new("again")
+            .asked_when(|world, records| undo_has_begun(world, records) == Some(true))
+            .options(no_or_yes)
+            .answer(undoes_twice)
+            .within(Micros::from_s(120))
+            .otherwise(NO),
     ]
 }
 

@@ -12,28 +12,22 @@ use kit::session::{NodeFacts, Wording};
 
 /// The backdrop has the right of a wide stage, and the bottom of a tall one.
 pub fn zones(bank: &Bank) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::new([x, y, x, y], width, rows);
-    let one = |id, wide, tall| Zone::new(Form::Line, [id], wide, tall);
-    let all = |form, wide, tall| Zone::new(form, bank.process_ids(), wide, tall);
+    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
+    let all = |form, wide, tall| Zone::of(form, bank.process_ids()).on_laptop(wide).on_phone(tall);
     let ground = |left, top| {
-        Zone::new(
-            Form::Backdrop(backdrop::area(bank.mode)),
-            [],
-            Spot::dots([left, 0.02, 0.99, 0.98]),
-            Spot::dots([0.0, top, 1.0, 1.0]),
-        )
+        Zone::of(Form::Backdrop(backdrop::area(bank.mode)), [])
+            .on_laptop(Spot::on_stage().x(left..=0.99).y(0.02..=0.98))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(top..=1.0))
     };
     let (keeper, client, p3) = (bank.keeper(), NodeId(bank.keeper().0 + 1), NodeId(2));
     let mut zones = match (bank.mode, bank.processes) {
         (Mode::Wal, _) => vec![
             ground(0.4, 0.26),
             one(DATABASE, at(0.115, 1.0, 220.0, 2).large(), at(0.0, 0.0, 140.0, 1)),
-            Zone::new(
-                Form::Line,
-                [client, NodeId(2)],
-                Spot::new([0.0, 0.0, 0.24, 0.0], 165.0, 2),
-                Spot::new([0.77, 0.0, 1.0, 0.0], 60.0, 0),
-            ),
+            Zone::of(Form::Line, [client, NodeId(2)])
+                .on_laptop(Spot::on_stage().x(0.0..=0.24).y(0.0).box_width_px(165.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.77..=1.0).y(0.0).box_width_px(60.0)),
         ],
         (Mode::Checkpoints, count) => vec![
             ground(0.41, 0.48),
@@ -48,25 +42,26 @@ pub fn zones(bank: &Bank) -> Vec<Zone> {
             one(client, at(1.0, 1.0, 130.0, 0), at(1.0, 0.5, 62.0, 0)).aside(),
         ],
         (Mode::Snapshots, _) => vec![
-            all(Form::Ring, Spot::new([0.0, 0.0, 0.68, 1.0], 170.0, 3), Spot::new([0.0, 0.0, 1.0, 0.62], 104.0, 1)),
+            all(
+                Form::Ring,
+                Spot::on_stage().x(0.0..=0.68).y(0.0..=1.0).box_width_px(170.0).box_rows(3),
+                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.62).box_width_px(104.0).box_rows(1),
+            ),
             one(keeper, at(1.0, 0.0, 220.0, 3), at(1.0, 1.0, 200.0, 3)),
             one(client, at(1.0, 1.0, 130.0, 0), at(0.0, 1.0, 100.0, 0)).aside(),
         ],
     };
     match (bank.mode, bank.processes) {
         (Mode::Checkpoints, 2 | 3) => zones.extend([
-            Zone::new(
-                Form::Line,
-                [P1, P2],
-                Spot::new([0.0, 0.25, 0.0, 1.0], 160.0, 2),
-                Spot::new([0.0, 0.0, 1.0, 0.0], 110.0, 1),
-            ),
+            Zone::of(Form::Line, [P1, P2])
+                .on_laptop(Spot::on_stage().x(0.0).y(0.25..=1.0).box_width_px(160.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(110.0).box_rows(1)),
             one(p3, at(0.27, 0.72, 160.0, 2), at(0.45, 0.335, 110.0, 1)),
         ]),
         (Mode::Checkpoints, _) => zones.push(all(
             Form::Grid,
-            Spot::new([0.0, 0.28, 0.28, 1.0], 120.0, 1),
-            Spot::new([0.0, 0.21, 1.0, 0.41], 76.0, 0),
+            Spot::on_stage().x(0.0..=0.28).y(0.28..=1.0).box_width_px(120.0).box_rows(1),
+            Spot::on_stage().x(0.0..=1.0).y(0.21..=0.41).box_width_px(76.0),
         )),
         (Mode::Snapshots, 3) => zones.push(one(p3, at(0.62, 1.0, 190.0, 3), at(1.0, 0.0, 140.0, 2))),
         _ => {}

@@ -8,7 +8,7 @@ use crate::protocol::{CLIENT, ClockSync, Note, Request, S1, S2, TIME};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, World};
 use kit::session::{Params, Prediction};
-use kit::{answers, ask, everybody_runs, given, noted, on_note, question, told, track};
+use kit::{Question, answers, ask, everybody_runs, given, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("commit-wait", track!("Commit wait", "提交等待", ["mode" = "commit"]), CARDS, questions);
@@ -27,7 +27,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.between(CLIENT, S2), seen.fact(S2, "stamp")]),
     Card::new("ordered", |_, step| answers(step).next().is_some())
         .pins(|seen| vec![seen.fact(CLIENT, "later"), seen.facts(&[S1, S2], "bound"), seen.facts(&[S2, S1], "wait")])
-        .replay(given!["variant" = "no-wait"], Micros::ZERO, stamps),
+        .offer_replay(given!["variant" = "no-wait"], stamps),
 ];
 
 /// S1's question is slow, which leaves its clock ahead and its interval wide.
@@ -69,8 +69,18 @@ const ORDERS: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
     vec![
-        question("wait", begins_first_write, |_| WAITS.to_vec(), wait, 5, 2),
-        question("order", writes_again, |_| ORDERS.to_vec(), order, 5, 2),
+        Question::<ClockSync>::new("wait")
+            .asked_when(begins_first_write)
+            .options(|_| WAITS.to_vec())
+            .answer(wait)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<ClockSync>::new("order")
+            .asked_when(writes_again)
+            .options(|_| ORDERS.to_vec())
+            .answer(order)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

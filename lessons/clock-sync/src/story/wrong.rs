@@ -11,7 +11,7 @@ use engine::sim::{Input, Micros, NodeFault, What, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, everybody_runs, given, noted, on_note, question, told, track};
+use kit::{Question, ask, everybody_runs, given, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("wrong", track!("Synchronised, and wrong", "同步了，却不准", ["mode" = "sync"]), CARDS, questions)
@@ -34,10 +34,10 @@ const CARDS: &[Card] = &[
     Card::new("interval", on_note!(Note::Read { .. }))
         .act(|_| Some(ask(S1, &Request::Read)))
         .pins(|seen| vec![charted(seen, Chart::earliest, S1), charted(seen, Chart::latest, S1), seen.fact(S1, "bound")])
-        .replay(given!["variant" = "trusts-estimate"], Micros::ZERO, claim),
+        .offer_replay(given!["variant" = "trusts-estimate"], claim),
     Card::new("drifts", |_, step| step.iter().any(|it| matches!(it.what, What::Lost { .. })))
         .act(cut_and_drift)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.links(&[S1], &[TIME]), charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
 ];
 
@@ -80,8 +80,18 @@ const CORRECTIONS: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
     vec![
-        question("error", on_note!(Note::Answered { .. }), |_| ERRORS.to_vec(), error_left, 2, 3),
-        question("again", asks_again_while_wrong, |_| CORRECTIONS.to_vec(), correction, 2, 2),
+        Question::<ClockSync>::new("error")
+            .asked_when(on_note!(Note::Answered { .. }))
+            .options(|_| ERRORS.to_vec())
+            .answer(error_left)
+            .within(Micros::from_s(2))
+            .otherwise(3),
+        Question::<ClockSync>::new("again")
+            .asked_when(asks_again_while_wrong)
+            .options(|_| CORRECTIONS.to_vec())
+            .answer(correction)
+            .within(Micros::from_s(2))
+            .otherwise(2),
     ]
 }
 

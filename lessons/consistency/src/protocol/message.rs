@@ -21,12 +21,10 @@ pub struct Stamp {
 /// A write that a replica has accepted.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Write {
-    /// Its key.
     pub key: Key,
-    /// Its value.
     pub value: Value,
-    /// Its stamp.
     pub stamp: Stamp,
     /// Which of that replica's writes it is, from 1.
     pub number: u32,

@@ -12,7 +12,7 @@ use crate::store::{R1, R2, Step, X, Y, copies_agree, is_idle, requests};
 use engine::sim::{Input, Micros, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{everybody_runs, given, no_or_yes, question, track};
+use kit::{NO, Question, YES, everybody_runs, given, no_or_yes, track};
 
 pub const SCRIPT: Script =
     Script::new("cap", track!("The price: CAP", "代价：CAP", [NONE; "mode" = "causal"]), CARDS, questions)
@@ -25,22 +25,25 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.nodes(&[R1, R2]), seen.fact(c1(seen), "token"), seen.fact(R1, "vector")]),
     Card::new("split", |world, _| is_split(world))
         .act(split)
-        .pins(|seen| vec![seen.at_end(Subject::Link(R1, R2)), seen.node(c2(seen))]),
+        .pins(|seen| vec![seen.once_card_reached(Subject::Link(R1, R2)), seen.node(c2(seen))]),
     Card::new("ahead", |world, _| is_done(world, 1))
         .act(|world| next(world, &PRICE[..1]))
         .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(R2, "values")]),
     Card::new("choice", |world, _| requests(world) == 2)
         .act(|world| next(world, &PRICE[..2]))
-        .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.node(R2), seen.at_end(LINEARIZABLE)]),
+        .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.node(R2), seen.once_card_reached(LINEARIZABLE)]),
     Card::new("available", |world, step| finds_nothing(world, step, 2))
-        .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.at_end(LINEARIZABLE), seen.at_end(CAUSAL)])
-        .replay(given!["mode" = "linearizable"], Micros::from_ms(300), |world, lang| read_of(world, 2, lang)),
+        .pins(|seen| {
+            vec![seen.fact(c2(seen), "last"), seen.once_card_reached(LINEARIZABLE), seen.once_card_reached(CAUSAL)]
+        })
+        .offer_replay(given!["mode" = "linearizable"], |world, lang| read_of(world, 2, lang))
+        .compare_outcomes_after(Micros::from_ms(300)),
     Card::new("diverged", |world, _| is_done(world, 3))
         .act(|world| next(world, PRICE))
         .pins(|seen| vec![seen.fact(c2(seen), "last"), values(seen)]),
     Card::new("healed", |world, _| copies_agree(world))
         .act(|world| is_split(world).then_some(Input::HealAll))
-        .pins(|seen| vec![values(seen), seen.at_end(CAUSAL)]),
+        .pins(|seen| vec![values(seen), seen.once_card_reached(CAUSAL)]),
 ];
 
 fn is_split(world: &World<Store>) -> bool {
@@ -57,7 +60,12 @@ fn split(world: &World<Store>) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
         found("cut-off", |world, step| is_split(world) && reads_x_at_r2(world, step, 2)),
-        question("merge", has_healed, no_or_yes, |world, _| copies_agree(world).then_some(1), 10, 0),
+        Question::<Store>::new("merge")
+            .asked_when(has_healed)
+            .options(no_or_yes)
+            .answer(|world, _| copies_agree(world).then_some(YES))
+            .within(Micros::from_s(10))
+            .otherwise(NO),
     ]
 }
 

@@ -34,22 +34,26 @@ const LAMPS: &Requests = &[
 const CARDS: &[Card] = &[
     Card::new("lamps", everybody_runs).pins(|seen| {
         let clients = Subject::Nodes(seen.world.protocol().client_ids().collect());
-        vec![values(seen), Some(clients), seen.at_end(LINEARIZABLE)]
+        vec![values(seen), Some(clients), seen.once_card_reached(LINEARIZABLE)]
     }),
     Card::new("writes", |world, _| is_done(world, 2))
         .act(|world| with_slow_copies(world, &LAMPS[..2]))
         .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(c2(seen), "last"), values(seen)]),
-    Card::new("stale", |world, step| finds_nothing(world, step, 3))
-        .act(|world| next(world, &LAMPS[..3]))
-        .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.at_end(LINEARIZABLE), seen.at_end(SEQUENTIAL)]),
-    Card::new("crossed", |world, step| finds_nothing(world, step, 4))
-        .act(|world| next(world, &LAMPS[..4]))
-        .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.at_end(SEQUENTIAL), seen.at_end(CAUSAL)]),
+    Card::new("stale", |world, step| finds_nothing(world, step, 3)).act(|world| next(world, &LAMPS[..3])).pins(
+        |seen| {
+            vec![seen.fact(c2(seen), "last"), seen.once_card_reached(LINEARIZABLE), seen.once_card_reached(SEQUENTIAL)]
+        },
+    ),
+    Card::new("crossed", |world, step| finds_nothing(world, step, 4)).act(|world| next(world, &LAMPS[..4])).pins(
+        |seen| vec![seen.fact(c1(seen), "last"), seen.once_card_reached(SEQUENTIAL), seen.once_card_reached(CAUSAL)],
+    ),
     Card::new("vanished", |world, step| finds_nothing(world, step, 6))
         .act(|world| next(world, LAMPS))
-        .pins(|seen| vec![seen.between(c1(seen), R2), seen.fact(c1(seen), "last"), seen.at_end(CAUSAL)])
-        .replay(given!["mode" = "causal"], Micros::from_ms(COPY_MS), |world, lang| read_of(world, 1, lang)),
-    Card::new("converged", |world, _| copies_agree(world)).pins(|seen| vec![values(seen), seen.at_end(AGREE)]),
+        .pins(|seen| vec![seen.between(c1(seen), R2), seen.fact(c1(seen), "last"), seen.once_card_reached(CAUSAL)])
+        .offer_replay(given!["mode" = "causal"], |world, lang| read_of(world, 1, lang))
+        .compare_outcomes_after(Micros::from_ms(COPY_MS)),
+    Card::new("converged", |world, _| copies_agree(world))
+        .pins(|seen| vec![values(seen), seen.once_card_reached(AGREE)]),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {

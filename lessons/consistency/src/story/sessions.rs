@@ -11,7 +11,7 @@ use crate::store::{R1, R2, Step, X, Y, copies_agree, is_idle, replica_of, reques
 use engine::protocols::register::Command;
 use engine::sim::{Micros, World};
 use kit::session::{Lesson, Params, Prediction};
-use kit::{everybody_runs, given, no_or_yes, noted, on_note, question, told, track};
+use kit::{NO, Question, everybody_runs, given, no_or_yes, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("sessions", track!("Session guarantees", "会话保证", [ALL; "mode" = "eventual"]), CARDS, questions)
@@ -27,13 +27,14 @@ const SESSIONS: &Requests = &[
 
 const CARDS: &[Card] = &[
     Card::new("token", everybody_runs)
-        .pins(|seen| vec![seen.fact(R1, "vector"), seen.fact(c1(seen), "token"), seen.at_end(LINEARIZABLE)]),
+        .pins(|seen| vec![seen.fact(R1, "vector"), seen.fact(c1(seen), "token"), seen.once_card_reached(LINEARIZABLE)]),
     Card::new("own-writes", |world, step| must_wait(world, step, 3))
         .act(|world| with_slow_copies(world, &SESSIONS[..3]))
         .pins(|seen| vec![seen.fact(c1(seen), "token"), seen.fact(R2, "vector"), seen.between(c1(seen), R2)]),
     Card::new("caught-up", on_note!(Note::Applied(_)))
         .pins(|seen| vec![seen.fact(R2, "vector"), seen.between(R2, c1(seen))])
-        .replay(given!["own_writes" = "off"], Micros::from_ms(100), |world, lang| read_of(world, 1, lang)),
+        .offer_replay(given!["own_writes" = "off"], |world, lang| read_of(world, 1, lang))
+        .compare_outcomes_after(Micros::from_ms(100)),
     Card::new("monotonic-reads", |world, step| must_wait(world, step, 7))
         .act(|world| next(world, &SESSIONS[..7]))
         .pins(|seen| vec![seen.fact(c2(seen), "token"), seen.fact(R1, "values"), seen.between(c2(seen), R1)]),
@@ -44,7 +45,7 @@ const CARDS: &[Card] = &[
         .act(|world| next(world, SESSIONS))
         .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.fact(R2, "values"), seen.between(c2(seen), R2)]),
     Card::new("all-four", |world, _| is_idle(world) && copies_agree(world))
-        .pins(|seen| vec![values(seen), seen.at_end(CAUSAL), seen.at_end(LINEARIZABLE)]),
+        .pins(|seen| vec![values(seen), seen.once_card_reached(CAUSAL), seen.once_card_reached(LINEARIZABLE)]),
 ];
 
 fn must_wait(world: &World<Store>, step: Step, count: u64) -> bool {
@@ -54,7 +55,12 @@ fn must_wait(world: &World<Store>, step: Step, count: u64) -> bool {
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
         found("with-token", |world, step| reads_x_at_r2(world, step, 1)),
-        question("at-once", writes_after_a_move, no_or_yes, is_accepted_at_once, 5, 0),
+        Question::<Store>::new("at-once")
+            .asked_when(writes_after_a_move)
+            .options(no_or_yes)
+            .answer(is_accepted_at_once)
+            .within(Micros::from_s(5))
+            .otherwise(NO),
     ]
 }
 

@@ -55,6 +55,7 @@ pub enum Refusal {
 
 /// The messages between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// A client asks a router.
     Ask(u64, Op),
@@ -66,7 +67,6 @@ pub enum Message {
         call: u64,
         /// The router's ring.
         epoch: u64,
-        /// The key.
         key: Key,
     },
     /// A router has a replica write, by the ring of this epoch.
@@ -75,9 +75,7 @@ pub enum Message {
         call: u64,
         /// The router's ring.
         epoch: u64,
-        /// The key.
         key: Key,
-        /// The value.
         value: Value,
         /// The nodes that should store it.
         replicas: Vec<NodeId>,
@@ -92,7 +90,6 @@ pub enum Message {
         write: u64,
         /// The ring by which it is written.
         epoch: u64,
-        /// The key.
         key: Key,
         /// The item to store.
         item: Item,
@@ -120,7 +117,6 @@ pub enum Message {
         old: Members,
         /// The ring that is to come.
         new: Members,
-        /// The keys.
         keys: Vec<Key>,
     },
     /// An old replica hands keys over, for the ring of this epoch.

@@ -30,10 +30,9 @@ pub struct Version {
 
 /// A value with its version.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Item {
-    /// The version.
     pub version: Version,
-    /// The value.
     pub value: Value,
 }
 
@@ -132,12 +131,12 @@ pub struct Storage {
 
 /// A write that waits for other replicas.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Write {
     /// This node's number for it.
     pub number: u64,
     /// The router, and its number.
     pub call: (NodeId, u64),
-    /// The key.
     pub key: Key,
     /// The version that it got.
     pub version: Version,

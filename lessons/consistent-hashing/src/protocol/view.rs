@@ -23,8 +23,8 @@ impl Members {
 
 /// A ring: its members, and the placement derived from them.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[allow(missing_docs)]
 pub struct View {
-    /// The members.
     pub members: Members,
     /// For each key its replicas, one after the other.
     stored_by: Vec<NodeId>,

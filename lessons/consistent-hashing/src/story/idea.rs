@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, given, sent, strung, track};
+use kit::{Question, ask, given, sent, strung, track};
 
 pub const SCRIPT: Script =
     Script::new("idea", track!("The idea", "基本思路", ["scheme" = "idea", "story" = "usual"]), CARDS, questions)
@@ -38,13 +38,14 @@ const CARDS: &[Card] = &[
     }),
     Card::new("walk", owner_found).act(|world| client_asks(world, Request::Do(Op::Put(WALKS, 1)))).pins(|seen| {
         let client = seen.world.protocol().client_ids().next().map(Subject::node);
-        vec![client, seen.at_end(way_of_the_story()), latest_write(seen)]
+        vec![client, seen.once_card_reached(way_of_the_story()), latest_write(seen)]
     }),
-    Card::new("places", everything_answered).act(fill_when_idle).skimmed().pins(keys_and_members),
+    Card::new("places", everything_answered).act(fill_when_idle).fast_forward().pins(keys_and_members),
     Card::new("newcomer", |world, _| has_joined(world, 1))
         .act(take_next)
         .pins(|seen| vec![Some(point_of(seen.world.protocol(), JOIN[0])), transfers(seen), seen.facts(&FIRST, "keys")])
-        .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
+        .offer_replay(given!["variant" = "modulo"], changed_owners)
+        .compare_outcomes_after(HANDED_OVER),
     Card::new("uneven", |world, _| has_joined(world, 2)).act(take_next).pins(|seen| {
         let others = seen.nodes(&[FIRST[2], FIRST[0], JOIN[0]]);
         vec![Some(point_of(seen.world.protocol(), JOIN[1])), seen.nodes(&[FIRST[1], JOIN[1]]), others]
@@ -83,19 +84,17 @@ fn take_next(world: &World<Ch>) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     let horizon = Micros::from_s(5);
     vec![
-        Prediction {
-            id: "whose-key",
-            when: |_, records| records.iter().any(is_asked_to_store),
-            options: members_or_nobody,
-            decided: |world, records| {
+        Question::<Ch>::new("whose-key")
+            .asked_when(|_, records| records.iter().any(is_asked_to_store))
+            .options(members_or_nobody)
+            .answer(|world, records| {
                 let (owner, _) = sent(records).find(is_write)?;
                 let members = &ring_now(world)?.members.nodes;
                 let place = members.iter().position(|id| *id == owner)?;
                 Some(place + 1)
-            },
-            horizon,
-            otherwise: 0,
-        },
+            })
+            .within(horizon)
+            .otherwise(0),
         moved_question(),
     ]
 }

@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, crashed, given, is_down, noted, on_note, sent, strung, told, track};
+use kit::{Question, ask, crashed, given, is_down, noted, on_note, sent, strung, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "system",
@@ -34,15 +34,22 @@ const OF_OWNER: f64 = 0.914;
 
 const CARDS: &[Card] = &[
     Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
-        vec![seen.at_end(part_of_ring(OF_OWNER)), middle(seen), seen.facts(owner_and_copies(seen.world).0, "part")]
+        vec![
+            seen.once_card_reached(part_of_ring(OF_OWNER)),
+            middle(seen),
+            seen.facts(owner_and_copies(seen.world).0, "part"),
+        ]
     }),
     Card::new("write", is_passed_on)
         .act(|world| client_asks(world, Request::Do(Op::Put(STORY_KEY, 1))))
         .pins(|seen| vec![middle(seen), seen.facts(&holders(seen), "part"), stores(seen)]),
-    Card::new("fill", every_key_stored).act(|world| client_asks(world, Request::Fill)).skimmed().pins(keys_and_members),
+    Card::new("fill", every_key_stored)
+        .act(|world| client_asks(world, Request::Fill))
+        .fast_forward()
+        .pins(keys_and_members),
     Card::new("join", on_note!(Note::Proposes(_))).act(take_one_in).pins(|seen| {
         let prepare = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Prepare { .. }));
-        vec![seen.node(newcomer(seen)), prepare, seen.at_end(part_of_ring(OF_NEWCOMER))]
+        vec![seen.node(newcomer(seen)), prepare, seen.once_card_reached(part_of_ring(OF_NEWCOMER))]
     }),
     Card::new("handover", on_note!(Note::TookOver(..)))
         .pins(|seen| vec![outer_transfers(seen), seen.fact(newcomer(seen), "missing")]),
@@ -51,12 +58,13 @@ const CARDS: &[Card] = &[
             let ring = seen.fact(seen.world.protocol().keeper(), "ring");
             vec![seen.fact(newcomer(seen), "keys"), ring, middle(seen)]
         })
-        .replay(given!["variant" = "modulo"], HANDED_OVER, changed_owners),
+        .offer_replay(given!["variant" = "modulo"], changed_owners)
+        .compare_outcomes_after(HANDED_OVER),
     Card::new("crash", member_crashed).act(crash_the_owner).pins(|seen| {
         let (owner, copies) = owner_and_copies(seen.world);
         // The number goes to the first of them, and the last replica has more room beside it.
         let copies = Vec::from_iter(copies.iter().rev().copied());
-        vec![seen.facts(owner, "part"), seen.facts(&copies, "part"), seen.at_end(part_of_ring(OF_OWNER))]
+        vec![seen.facts(owner, "part"), seen.facts(&copies, "part"), seen.once_card_reached(part_of_ring(OF_OWNER))]
     }),
     Card::new("failover", on_note!(Note::FailsOver(..))).act(read_the_key).pins(|seen| {
         let (_, copies) = owner_and_copies(seen.world);
@@ -123,34 +131,30 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     let horizon = Micros::from_s(5);
     vec![
         moved_question(),
-        Prediction {
-            id: "who-serves",
-            when: |world, records| {
+        Question::<Ch>::new("who-serves")
+            .asked_when(|world, records| {
                 let reads = |message: &Message| matches!(message, Message::Read { .. });
                 sent(records).any(|(to, message)| reads(message) && is_down(world, to))
-            },
-            options: members_or_nobody,
-            decided: who_served,
-            horizon,
-            otherwise: 0,
-        },
-        Prediction {
-            id: "write-waits",
-            when: write_with_a_replica_down,
-            options: |_| {
+            })
+            .options(members_or_nobody)
+            .answer(who_served)
+            .within(horizon)
+            .otherwise(0),
+        Question::<Ch>::new("write-waits")
+            .asked_when(write_with_a_replica_down)
+            .options(|_| {
                 vec![
                     Text::new("the write is acknowledged by the replicas that are up", "由正常的副本确认写入"),
                     Text::new("the ring has to change first", "必须先改变环"),
                     Text::new("neither within five seconds", "五秒内两者都不会发生"),
                 ]
-            },
-            decided: |_, records| {
+            })
+            .answer(|_, records| {
                 let proposes = noted(records, |_, note| matches!(note, Note::Proposes(_)));
                 proposes.then_some(1).or(written(records).next().map(|_| 0))
-            },
-            horizon,
-            otherwise: 2,
-        },
+            })
+            .within(horizon)
+            .otherwise(2),
     ]
 }
 

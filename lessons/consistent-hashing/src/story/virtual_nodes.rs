@@ -15,7 +15,7 @@ use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, given, noted, on_note, track};
+use kit::{Question, ask, given, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "virtual-nodes",
@@ -37,10 +37,10 @@ const LEAVE: [NodeId; 2] = [NodeId(3), NodeId(1)];
 
 const CARDS: &[Card] = &[
     Card::new("points", |world, _| has_left(world, 0))
-        .pins(|seen| vec![seen.at_end(part_of_ring(0.38)), all_members(seen)]),
+        .pins(|seen| vec![seen.once_card_reached(part_of_ring(0.38)), all_members(seen)]),
     Card::new("luck", everything_answered)
         .act(fill_when_idle)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.facts(&member_ids(seen), "keys"), seen.node(LEAVE[0])]),
     Card::new("leaving", on_note!(Note::Proposes(_)))
         .act(|world| take_out(world, LEAVE[0]))
@@ -52,7 +52,8 @@ const CARDS: &[Card] = &[
     Card::new("three-left", |world, _| has_left(world, 2))
         .act(|world| take_out(world, LEAVE[1]))
         .pins(|seen| vec![seen.node(LEAVE[1]), all_members(seen)])
-        .replay(given!["variant" = "one-point"], Micros::from_ms(100), largest_share),
+        .offer_replay(given!["variant" = "one-point"], largest_share)
+        .compare_outcomes_after(Micros::from_ms(100)),
 ];
 
 fn stayers(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
@@ -105,47 +106,43 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     const STAYS: Text = Text::new("the node fails to leave", "该节点未能离开");
     let horizon = Micros::from_s(5);
     vec![
-        Prediction {
-            id: "takers",
-            when: |world, records| {
+        Question::<Ch>::new("takers")
+            .asked_when(|world, records| {
                 let is_first = ring_now(world).is_some_and(|ring| ring.epoch() == 1);
                 is_first && shrinks_to(world, records, 4)
-            },
-            options: |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("one", "一个"),
                     Text::new("two or three", "两个或三个"),
                     Text::new("all four", "全部四个"),
                     STAYS,
                 ]
-            },
-            decided: |world, records| {
+            })
+            .answer(|world, records| {
                 committed(world, records)?;
                 let takers = world.ids().filter(|id| gained(world, *id) > 0);
                 Some((takers.count() / 2).min(2))
-            },
-            horizon,
-            otherwise: 3,
-        },
-        Prediction {
-            id: "largest",
-            when: |world, records| shrinks_to(world, records, 3),
-            options: |_| {
+            })
+            .within(horizon)
+            .otherwise(3),
+        Question::<Ch>::new("largest")
+            .asked_when(|world, records| shrinks_to(world, records, 3))
+            .options(|_| {
                 vec![
                     Text::new("about a third", "约三分之一"),
                     Text::new("about a half", "约一半"),
                     Text::new("about two thirds, or more", "约三分之二，或更多"),
                     STAYS,
                 ]
-            },
-            decided: |world, records| {
+            })
+            .answer(|world, records| {
                 committed(world, records)?;
                 let most = shares(world).into_iter().map(|it| it.1).max()?;
                 Some(usize::from(most > 41) + usize::from(most > 58))
-            },
-            horizon,
-            otherwise: 3,
-        },
+            })
+            .within(horizon)
+            .otherwise(3),
     ]
 }
 

@@ -6,8 +6,8 @@ use serde::Serialize;
 
 /// A node during the life of one disk. Each identity has its own slot.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Identity {
-    /// The node.
     pub node: NodeId,
     /// The random number of its disk.
     pub life: u64,

@@ -17,7 +17,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![asks(seen), counted(seen, "slots"), seen.fact(R1, "first")]),
     Card::new("known", |world, _| own(world, R2).p > 0 && is_settled(world))
         .act(|world| request(world, R2, Add(4)).filter(|_| own(world, R2).p == 0))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![asks(seen), all(seen, "slots"), seen.fact(R1, "acks")]),
     Card::new("small", |_, records| first_sends(records, is_news))
         .act(|world| request(world, R1, Add(3)).filter(|_| agree(world)))

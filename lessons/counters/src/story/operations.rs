@@ -8,7 +8,7 @@ use crate::cluster::{R1, Record, World, agree, has_spread, merged, total};
 use crate::protocol::{Counters, Message, Note, Request};
 use engine::sim::{Micros, What};
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, noted, on_note, question, track};
+use kit::{Question, everybody_runs, given, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new("operations", track!("Operations", "操作", ["mode" = "op"]), CARDS, questions);
 
@@ -30,7 +30,7 @@ const CARDS: &[Card] = &[
             let receiver = |fact| seen.noted(|note| *note == Note::Duplicate).and_then(|id| seen.fact(id, fact));
             vec![seen.carrying(is_op), receiver("duplicates"), receiver("value")]
         })
-        .replay(given!["variant" = "ops-undeduped"], Micros::ZERO, highest_value),
+        .offer_replay(given!["variant" = "ops-undeduped"], highest_value),
     Card::new("acked", |world, _| is_settled(world))
         .pins(|seen| vec![seen.carrying(is_op_ack), seen.fact(R1, "outbox")]),
 ];
@@ -45,24 +45,20 @@ fn is_op_ack(message: &Message) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Counters>> {
     vec![
-        question(
-            "waits",
-            |_, records| adds(records),
-            yes_or_no,
-            |world, records| {
+        Question::<Counters>::new("waits")
+            .asked_when(|_, records| adds(records))
+            .options(yes_or_no)
+            .answer(|world, records| {
                 noted(records, |_, note| matches!(note, Note::Counted(_))).then(|| usize::from(!agree(world)))
-            },
-            10,
-            1,
-        ),
-        question(
-            "resent",
-            loses_ack,
-            yes_or_no,
-            |world, _| if is_over(world) { Some(0) } else { is_settled(world).then_some(1) },
-            10,
-            1,
-        ),
+            })
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Counters>::new("resent")
+            .asked_when(loses_ack)
+            .options(yes_or_no)
+            .answer(|world, _| if is_over(world) { Some(0) } else { is_settled(world).then_some(1) })
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

@@ -26,7 +26,7 @@ const CARDS: &[Card] = &[
     Card::new("merge", |world, _| has_spread(world)).pins(|seen| {
         let learner = seen.noted(|note| matches!(note, Note::Learned(_)));
         vec![
-            brought(seen, &|_, to| Some(to) == learner).and_then(|it| seen.at_end(it)),
+            brought(seen, &|_, to| Some(to) == learner).and_then(|it| seen.once_card_reached(it)),
             learner.and_then(|id| seen.fact(id, "merge")),
             all(seen, "value"),
         ]
@@ -34,20 +34,21 @@ const CARDS: &[Card] = &[
     Card::new("split", |world, _| is_split(world)).act(split).pins(|seen| {
         let counters = seen.world.protocol();
         let clients = Subject::Nodes((0..counters.clients).map(|k| NodeId(counters.replicas + k)).collect());
-        vec![seen.at_end(Subject::Link(R1, R2)), seen.at_end(clients)]
+        vec![seen.once_card_reached(Subject::Link(R1, R2)), seen.once_card_reached(clients)]
     }),
     Card::new("left", |_, records| confirms(records, 3))
         .act(|world| request(world, R1, Request::Add(3)))
         .pins(|seen| vec![asks(seen), counted(seen, "slots"), seen.node(NodeId(seen.world.protocol().replicas))]),
-    Card::new("apart", |_, records| confirms(records, 4))
-        .act(|world| request(world, R2, Request::Add(4)))
-        .pins(|seen| vec![counted(seen, "slots"), seen.facts(&[R1, R2], "value"), seen.at_end(Subject::Set(0))]),
+    Card::new("apart", |_, records| confirms(records, 4)).act(|world| request(world, R2, Request::Add(4))).pins(
+        |seen| vec![counted(seen, "slots"), seen.facts(&[R1, R2], "value"), seen.once_card_reached(Subject::Set(0))],
+    ),
     Card::new("heal", |world, _| agree(world))
         .act(|world| is_split(world).then_some(Input::HealAll))
         .pins(|seen| {
             vec![brought(seen, &|from, to| from.0 % 2 != to.0 % 2), all(seen, "value"), seen.fact(R2, "slots")]
         })
-        .replay(given!["variant" = "plain-lww"], Micros::from_s(3), highest_value),
+        .offer_replay(given!["variant" = "plain-lww"], highest_value)
+        .compare_outcomes_after(Micros::from_s(3)),
     Card::new("minus", |_, records| confirms(records, -1))
         .act(|world| request(world, R1, Request::Sub(1)))
         .pins(|seen| vec![asks(seen), counted(seen, "p"), counted(seen, "n")])

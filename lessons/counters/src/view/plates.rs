@@ -18,7 +18,9 @@ pub fn zones(counters: &Counters) -> Vec<Zone> {
     let (wide_px, tall_px) = if count > 4 { (250.0, 174.0) } else { (210.0, 158.0) };
     for side in 0..2 {
         let across = |x: f64| if side == 0 { x } else { 1.0 - x };
-        let column = |x, (top, bottom), width, rows| Spot::new([across(x), top, across(x), bottom], width, rows);
+        let column = |x, (top, bottom), width, rows| {
+            Spot::on_stage().x(across(x)).y(top..=bottom).box_width_px(width).box_rows(rows)
+        };
         let replicas = (side..count).step_by(2).map(NodeId);
         let (wide, tall) = match count {
             2 => ((0.2, 0.2), (0.7, 0.7)),
@@ -26,11 +28,15 @@ pub fn zones(counters: &Counters) -> Vec<Zone> {
             3 | 4 => ((0.0, 1.0), (0.44, 1.0)),
             _ => ((0.0, 1.0), (0.25, 1.0)),
         };
-        zones.push(Zone::new(Form::Line, replicas, column(0.2, wide, wide_px, 3), column(0.0, tall, tall_px, 2)));
+        zones.push(
+            Zone::of(Form::Line, replicas)
+                .on_laptop(column(0.2, wide, wide_px, 3))
+                .on_phone(column(0.0, tall, tall_px, 2)),
+        );
         let clients = (side..counters.clients).step_by(2).map(|k| NodeId(count + k));
         let (down, inner) = if counters.clients > 2 { ((0.1, 1.0), 0.33) } else { ((0.62, 0.62), 0.1) };
-        let row = Spot::new([across(0.0), 0.05, across(inner), 0.05], 110.0, 0);
-        zones.push(Zone::new(Form::Line, clients, column(0.0, down, 120.0, 1), row));
+        let row = Spot::on_stage().x(across(0.0)..=across(inner)).y(0.05).box_width_px(110.0);
+        zones.push(Zone::of(Form::Line, clients).on_laptop(column(0.0, down, 120.0, 1)).on_phone(row));
     }
     zones
 }

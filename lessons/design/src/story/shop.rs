@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, is_down, track};
+use kit::{Question, ask, everybody_runs, given, is_down, track};
 
 pub const SCRIPT: Script = Script::new(
     "shop",
@@ -39,24 +39,25 @@ const CARDS: &[Card] = &[
     }),
     Card::new("crowd", |world, _| books::users(world).is_some_and(|users| users.ended >= 100))
         .act(open)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let request = seen.message(|it| it.arrived && it.from == USERS);
             let to_cache = seen.links(&books::servers(seen.world), &[cache_or_primary(seen)]);
-            vec![request.and_then(|it| seen.at_end(it)), to_cache, seen.fact(PRIMARY, "load")]
+            vec![request.and_then(|it| seen.once_card_reached(it)), to_cache, seen.fact(PRIMARY, "load")]
         }),
     Card::new("no-cache", |world, _| books::waiting(world) >= BACKLOG)
         .act(crash_cache)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![page_read(seen).or(seen.node(PRIMARY)), seen.fact(PRIMARY, "load"), queues(seen)]),
     Card::new("retries", |world, _| pages(world) >= Some(30))
         .act(restart_cache)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![cached(seen), queues(seen), retry(seen).or(seen.node(USERS))]),
     Card::new("storm", |world, _| is_storm(world) && books::waiting(world) >= 600)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.chart(SENT), queues(seen), seen.chart(SERVED)])
-        .replay(given!["retries" = "off"], Micros::from_s(3), served_or_none),
+        .offer_replay(given!["retries" = "off"], served_or_none)
+        .compare_outcomes_after(Micros::from_s(3)),
 ];
 
 fn cache_or_primary(seen: &Seen<'_, Shop>) -> NodeId {
@@ -74,12 +75,12 @@ fn queues(seen: &Seen<'_, Shop>) -> Option<Subject> {
 fn page_read(seen: &Seen<'_, Shop>) -> Option<Subject> {
     let server = *books::servers(seen.world).first()?;
     let is_read = |message: &Message| matches!(message, Message::Query(call) if !is_order(call.request));
-    seen.at_end(seen.message(|it| it.arrived && it.from == server && is_read(it.payload))?)
+    seen.once_card_reached(seen.message(|it| it.arrived && it.from == server && is_read(it.payload))?)
 }
 
 fn retry(seen: &Seen<'_, Shop>) -> Option<Subject> {
     let is_retry = |message: &Message| matches!(message, Message::Ask(call, _) if call.attempt > 1);
-    seen.at_end(seen.message(|it| it.arrived && it.from == USERS && is_retry(it.payload))?)
+    seen.once_card_reached(seen.message(|it| it.arrived && it.from == USERS && is_retry(it.payload))?)
 }
 
 fn served_or_none(world: &ShopWorld, lang: Lang) -> String {
@@ -103,13 +104,13 @@ fn restart_cache(world: &ShopWorld) -> Option<Input> {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Shop>> {
-    let question = |id, when, decided, seconds| Prediction {
-        id,
-        when,
-        options: |_| vec![Text::new("yes", "会"), Text::new("no", "不会")],
-        decided,
-        horizon: Micros::from_s(seconds),
-        otherwise: 1,
+    let question = |id, when, decided, seconds| {
+        Question::<Shop>::new(id)
+            .asked_when(when)
+            .options(|_| vec![Text::new("yes", "会"), Text::new("no", "不会")])
+            .answer(decided)
+            .within(Micros::from_s(seconds))
+            .otherwise(1)
     };
     vec![
         question(

@@ -10,7 +10,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
 use kit::session::NodeFacts;
-use kit::{NOBODY, arc, row};
+use kit::{NOBODY, arc, disk_row, memory_row};
 use raft::protocol::Role;
 
 /// A count that is marked as bad unless it is zero.
@@ -104,7 +104,7 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     }
     facts.inspect(|| {
         let open = books::users(world).map_or(0, |users| users.open.len());
-        [row("open", open.to_string(), false), row("confirmed", books::confirmed(world).count().to_string(), true)]
+        [memory_row("open", open.to_string()), disk_row("confirmed", books::confirmed(world).count().to_string())]
     });
 }
 
@@ -164,7 +164,7 @@ fn server(world: &ShopWorld, id: NodeId, server: &Server, lang: Lang, facts: &mu
     facts.show_as("queue", queue(server.queue.len(), lang));
     facts.tint(SERVER).show(Fact::new("workers", lang.pick("workers", "工作线程"), vec![Piece::Dots(dots)]));
     facts.inspect(|| {
-        [row("busy", server.workers.len().to_string(), false), row("deferred", disk.orders.count().to_string(), true)]
+        [memory_row("busy", server.workers.len().to_string()), disk_row("deferred", disk.orders.count().to_string())]
     });
 }
 
@@ -179,7 +179,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         };
         facts.role(role).crowned(replica.leads()).tint(if replica.leads() { WARNING } else { DATABASE });
         facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Raft(raft::protocol::Timer::Election))));
-        facts.inspect(|| [row("currentTerm", disk.raft.current_term.to_string(), true)]);
+        facts.inspect(|| [disk_row("currentTerm", disk.raft.current_term.to_string())]);
     } else if world.protocol().design.has_standby() {
         let (serves, has_failed_over) = (books::serves(world, id), books::acting_primary(world) != PRIMARY);
         let role = match (id == PRIMARY, has_failed_over) {
@@ -218,6 +218,6 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
     facts.inspect(|| {
         let waiting = running.map_or(0, |it| it.work.len());
-        [row("queries", waiting.to_string(), false), row("entries", disk.log.len().to_string(), true)]
+        [memory_row("queries", waiting.to_string()), disk_row("entries", disk.log.len().to_string())]
     });
 }

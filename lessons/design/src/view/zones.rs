@@ -6,11 +6,11 @@ use kit::scene::{Form, Spot, Zone};
 
 /// A row from left to right, at a height.
 fn row(left: f64, right: f64, y: f64, width_px: f64, facts: u8) -> Spot {
-    Spot::new([left, y, right, y], width_px, facts)
+    Spot::on_stage().x(left..=right).y(y).box_width_px(width_px).box_rows(facts)
 }
 
 fn line(nodes: impl IntoIterator<Item = NodeId>, wide: Spot, tall: Spot) -> Zone {
-    Zone::new(Form::Line, nodes, wide, tall)
+    Zone::of(Form::Line, nodes).on_laptop(wide).on_phone(tall)
 }
 
 pub fn zones(shop: &Shop) -> Vec<Zone> {
@@ -34,7 +34,7 @@ fn small(design: &Design, is_watched: bool) -> Vec<Zone> {
     };
     let data = design.nodes(|part| matches!(part, Part::Cache(_))).into_iter().chain([PRIMARY, PROVIDER]);
     // On a wide stage, columns leave room for the labels of the story's arrows.
-    let column = |x, facts| Spot::new([x, 0.0, x, 1.0], 180.0, facts);
+    let column = |x, facts| Spot::on_stage().x(x).y(0.0..=1.0).box_width_px(180.0).box_rows(facts);
     let [front, middle, back] = if servers.len() <= 2 && !is_watched {
         [column(0.0, 2), column(0.5, 2), column(1.0, 1)]
     } else {

@@ -93,6 +93,7 @@ impl Answer {
 
 /// A message.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// A user asks a resolver, or a resolver asks a name server.
     Query {
@@ -107,7 +108,6 @@ pub enum Message {
         id: u64,
         /// The name in the query.
         name: Name,
-        /// The answer.
         answer: Answer,
     },
     /// A checker tests a site.

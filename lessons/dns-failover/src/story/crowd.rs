@@ -5,9 +5,9 @@ use super::{users_served, yes_or_no};
 use crate::DnsLesson as This;
 use crate::parts::{all_at, is_in_sync, local_us, points_to_b, resolver, zone};
 use crate::protocol::{Ask, Dns, Job, PRIMARY, Site};
-use engine::sim::{Input, World};
+use engine::sim::{Input, Micros, World};
 use kit::session::{Params, Prediction};
-use kit::{crash, everybody_runs, given, is_down, question, track};
+use kit::{Question, crash, everybody_runs, given, is_down, track};
 
 pub const SCRIPT: Script =
     Script::new("crowd", track!("Moving thirty users", "迁移三十个用户", ["mode" = "crowd"]), CARDS, questions);
@@ -16,24 +16,25 @@ const CARDS: &[Card] = &[
     Card::new("crowd", everybody_runs)
         .pins(|seen| vec![seen.node(A), seen.nodes(&[vec![B], ids(seen, Job::User)].concat())]),
     Card::new("settled", |world, _| all_at(world, Site::A))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![for_users(seen, &[A], "users"), each(seen, Job::Resolver, "ttl")]),
     Card::new("lowered", |world, _| is_lowered(world) && is_in_sync(world))
         .act(lower)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![each(seen, Job::NameServer, "ttl"), each(seen, Job::Resolver, "ttl")]),
     Card::new("waited", |world, _| old_copies_are_gone(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.nodes(&ids(seen, Job::Resolver)), each(seen, Job::NameServer, "ttl")]),
     Card::new("drained", |world, _| all_at(world, Site::B))
         .act(point_to_b)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![each(seen, Job::NameServer, "record"), for_users(seen, &[B], "users"), seen.node(A)]),
     Card::new("retired", |world, step| is_down(world, A) && is_served(world, step))
         .act(|world| crash(world, A))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(A), for_users(seen, &[B], "users"), each(seen, Job::NameServer, "ttl")])
-        .replay(given!["min_ttl_s" = 45], NEXT_VISITS, users_served),
+        .offer_replay(given!["min_ttl_s" = 45], users_served)
+        .compare_outcomes_after(NEXT_VISITS),
 ];
 
 fn is_lowered(world: &World<Dns>) -> bool {
@@ -52,23 +53,18 @@ fn old_copies_are_gone(world: &World<Dns>) -> bool {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Dns>> {
-    let question = question::<Dns>;
     vec![
-        question(
-            "old-copies",
-            |world, _| is_lowered(world),
-            yes_or_no,
-            |world, _| old_copies_are_gone(world).then_some(0),
-            10,
-            1,
-        ),
-        question(
-            "all-moved",
-            |world, _| points_to_b(world),
-            yes_or_no,
-            |world, _| all_at(world, Site::B).then_some(0),
-            10,
-            1,
-        ),
+        Question::<Dns>::new("old-copies")
+            .asked_when(|world, _| is_lowered(world))
+            .options(yes_or_no)
+            .answer(|world, _| old_copies_are_gone(world).then_some(0))
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Dns>::new("all-moved")
+            .asked_when(|world, _| points_to_b(world))
+            .options(yes_or_no)
+            .answer(|world, _| all_at(world, Site::B).then_some(0))
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }

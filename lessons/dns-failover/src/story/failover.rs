@@ -12,7 +12,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Picture, Prediction};
-use kit::{crash, everybody_runs, given, is_awake, is_down, on_note, question, sent, track};
+use kit::{Question, crash, everybody_runs, given, is_awake, is_down, on_note, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("failover", track!("A site fails", "站点故障", ["mode" = "failover"]), CARDS, questions)
@@ -43,13 +43,13 @@ const CARDS: &[Card] = &[
     }),
     Card::new("crash", |_, step| outcome(step) == Some(Visit::TimedOut(Site::A)))
         .act(|world| crash(world, A))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let has_failed = |id| user(seen.world, id).is_some_and(|user| user.last == Some(Visit::TimedOut(Site::A)));
             let visitor = seen.world.protocol().ids(Job::User).find(|id| has_failed(*id));
             vec![seen.node(A), each(seen, Job::NameServer, "record"), seen.node(visitor.unwrap_or(B))]
         }),
-    Card::new("probe", on_note!(Note::ProbeFailed(Site::A))).skimmed().pins(|seen| {
+    Card::new("probe", on_note!(Note::ProbeFailed(Site::A))).fast_forward().pins(|seen| {
         vec![
             seen.nodes(&[vec![B, A], ids(seen, Job::Checker)].concat()),
             seen.noted(|note| matches!(note, Note::ProbeFailed(_))).map(|id| Subject::fact(id, "verdict")),
@@ -57,13 +57,14 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("changed", |world, _| points_to_b(world) && is_in_sync(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let caches = for_users(seen, &ids(seen, Job::Resolver), "cache");
             vec![each(seen, Job::Checker, "verdict"), each(seen, Job::NameServer, "record"), caches]
         })
-        .replay(given!["ttl_s" = 0], NEXT_VISITS, users_served),
-    Card::new("moved", |world, _| all_at(world, Site::B)).skimmed().pins(|seen| {
+        .offer_replay(given!["ttl_s" = 0], users_served)
+        .compare_outcomes_after(NEXT_VISITS),
+    Card::new("moved", |world, _| all_at(world, Site::B)).fast_forward().pins(|seen| {
         vec![each(seen, Job::Resolver, "cache"), seen.facts(&[ids(seen, Job::User), vec![B]].concat(), "page")]
     }),
 ];
@@ -75,32 +76,27 @@ fn neighbour(world: &World<Dns>) -> u16 {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Dns>> {
-    let question = question::<Dns>;
     vec![
-        question(
-            "how-long",
-            |world, _| is_down(world, A),
-            |_| {
+        Question::<Dns>::new("how-long")
+            .asked_when(|world, _| is_down(world, A))
+            .options(|_| {
                 vec![
                     Text::new("less than 22 s", "不到 22 秒"),
                     Text::new("22 to 32 s", "22 到 32 秒"),
                     Text::new("longer", "更久"),
                 ]
-            },
-            first_recovery,
-            40,
-            2,
-        ),
-        question(
-            "next-user",
-            |world, _| points_to_b(world),
-            yes_or_no,
-            |_, step| {
+            })
+            .answer(first_recovery)
+            .within(Micros::from_s(40))
+            .otherwise(2),
+        Question::<Dns>::new("next-user")
+            .asked_when(|world, _| points_to_b(world))
+            .options(yes_or_no)
+            .answer(|_, step| {
                 sent(step).find_map(|(to, it)| matches!(it, Message::Connect { .. }).then_some(usize::from(to == A)))
-            },
-            60,
-            1,
-        ),
+            })
+            .within(Micros::from_s(60))
+            .otherwise(1),
     ]
 }
 

@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{answers, crash, everybody_runs, given, is_down, on_note, question, sent, track};
+use kit::{Question, answers, crash, everybody_runs, given, is_down, on_note, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("zone", track!("Copies of a zone", "区域的副本", ["mode" = "zone"]), CARDS, questions);
@@ -27,7 +27,7 @@ const CARDS: &[Card] = &[
             let transfer = seen.carrying(|it| matches!(it, Message::Transfer(_))).or_else(|| seen.node(last));
             vec![Some(Subject::node(PRIMARY)), transfer, seen.node(last)]
         })
-        .replay(given!["variant" = "serial-forgotten"], Micros::ZERO, secondary_says),
+        .offer_replay(given!["variant" = "serial-forgotten"], secondary_says),
     Card::new("negative", is_missing).act(|world| visit(world, 0, Name::New)).pins(|seen| {
         let resolver = r1(seen);
         vec![
@@ -44,14 +44,15 @@ const CARDS: &[Card] = &[
         let servers = Subject::Facts(ids(seen, Job::NameServer), "new");
         vec![Some(servers), answered(seen, Name::New), seen.fact(r1(seen), "new")]
     }),
-    Card::new("alone", |_, step| fired(step) == Some(Timer::Retry)).act(|world| crash(world, PRIMARY)).skimmed().pins(
-        |seen| {
+    Card::new("alone", |_, step| fired(step) == Some(Timer::Retry))
+        .act(|world| crash(world, PRIMARY))
+        .fast_forward()
+        .pins(|seen| {
             let lost = seen.message(|it| it.lost && matches!(it.payload, Message::SoaQuery));
             vec![seen.node(PRIMARY), lost.or_else(|| seen.node(last_server(seen.world))), of_last(seen, "valid")]
-        },
-    ),
+        }),
     Card::new("expired", on_note!(Note::Expired))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_last(seen, "record"), each(seen, Job::Resolver, "ttl")]),
 ];
 
@@ -83,20 +84,22 @@ fn has_new(world: &World<Dns>) -> bool {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Dns>> {
-    let question = question::<Dns>;
     vec![
-        question(
-            "new-name",
-            |world, _| has_new(world) && is_visiting(world, 0, Name::New),
-            yes_or_no,
-            |world, step| {
+        Question::<Dns>::new("new-name")
+            .asked_when(|world, _| has_new(world) && is_visiting(world, 0, Name::New))
+            .options(yes_or_no)
+            .answer(|world, step| {
                 let first = world.protocol().id(Job::User, 0);
                 answers(step).any(|(id, ..)| id == first).then(|| usize::from(!is_served(world, step)))
-            },
-            10,
-            1,
-        ),
-        question("no-primary", |world, _| is_down(world, PRIMARY), yes_or_no, next_visit, 70, 1),
+            })
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Dns>::new("no-primary")
+            .asked_when(|world, _| is_down(world, PRIMARY))
+            .options(yes_or_no)
+            .answer(next_visit)
+            .within(Micros::from_s(70))
+            .otherwise(1),
     ]
 }
 

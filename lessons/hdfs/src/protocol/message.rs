@@ -28,8 +28,8 @@ pub enum Order {
 
 /// A part of a block.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[allow(missing_docs)]
 pub struct Packet {
-    /// The block.
     pub block: u16,
     /// The generation stamp.
     pub stamp: u32,

@@ -65,8 +65,8 @@ pub enum State {
 
 /// One data node's copy of a block.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
+#[allow(missing_docs)]
 pub struct Replica {
-    /// Its state.
     pub state: State,
     /// Its generation stamp.
     pub stamp: u32,
@@ -162,8 +162,8 @@ pub struct Entry {
 
 /// The memory of the name node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
 pub struct NameNode {
-    /// The blocks.
     pub blocks: Vec<Block>,
     /// The data nodes.
     pub entries: Vec<Entry>,
@@ -212,10 +212,10 @@ pub enum Phase {
 
 /// A client's current request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
 pub struct Job {
     /// Its number.
     pub op: u64,
-    /// Its phase.
     pub phase: Phase,
     /// The number of calls that went unanswered.
     pub retries: u16,

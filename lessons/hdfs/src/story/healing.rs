@@ -10,36 +10,37 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{crashed, everybody_runs, given, noted, on_note, question, restart_somebody, restarted, told, track};
+use kit::{Question, crashed, everybody_runs, given, noted, on_note, restart_somebody, restarted, told, track};
 
 pub const SCRIPT: Script =
     Script::new("healing", track!("Losing a node", "失去节点之后", ["story" = "heal"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
     Card::new("stored", everybody_runs).pins(|seen| vec![at_end(seen, held(seen)), known(seen, "duty", Nodes(0))]),
-    Card::new("alive", |world, _| is_ready(world)).skimmed().pins(|seen| {
+    Card::new("alive", |world, _| is_ready(world)).fast_forward().pins(|seen| {
         let held = held(seen);
         vec![seen.messages(|it| held.has(it.from) && matches!(it.payload, Message::Heartbeat(_))), count(seen)]
     }),
     Card::new("stale", on_note!(Note::Stale(_)))
         .act(crash_holder)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![once_any(fallen(seen.world)), count(seen), known(seen, "silent", fallen(seen.world))])
-        .replay(given!["recheck_s" = 5], Micros::from_ms(400), blocks_copied),
-    Card::new("dead", on_note!(Note::Dead(_))).skimmed().pins(|seen| {
+        .offer_replay(given!["recheck_s" = 5], blocks_copied)
+        .compare_outcomes_after(Micros::from_ms(400)),
+    Card::new("dead", on_note!(Note::Dead(_))).fast_forward().pins(|seen| {
         let down = fallen(seen.world);
         vec![known(seen, "silent", down), at_end(seen, Nodes(held(seen).0 & !down.0))]
     }),
     Card::new("copied", on_note!(Note::Copied(0, _)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![copy_order(seen), copy_or_receivers(seen), count(seen)]),
     Card::new("excess", on_note!(Note::Excess(..)))
         .act(return_late)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![reports(seen), count(seen), at_end(seen, doomed(seen.world, followed(seen.world)))]),
     Card::new("safe", name_node_restarted)
         .act(restart_name_node)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(seen.world.protocol().name_node()), count(seen)]),
 ];
 
@@ -77,46 +78,40 @@ fn name_node_restarted(world: &Cluster, records: &Records) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
     vec![
-        question(
-            "how-soon",
-            |world, records| crashed(records) && fallen(world).size() > 0,
-            |_| {
+        Question::<Hdfs>::new("how-soon")
+            .asked_when(|world, records| crashed(records) && fallen(world).size() > 0)
+            .options(|_| {
                 vec![
                     Text::new("as soon as it misses the heartbeats", "一发现心跳中断就复制"),
                     Text::new("only after a much longer silence", "再等很久才复制"),
                 ]
-            },
-            waits_for_death,
-            10,
-            1,
-        ),
-        question(
-            "first-copy",
-            needs_differ,
-            |_| {
+            })
+            .answer(waits_for_death)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Hdfs>::new("first-copy")
+            .asked_when(needs_differ)
+            .options(|_| {
                 vec![
                     Text::new("a block with one replica", "只剩一个副本的数据块"),
                     Text::new("a block with more replicas", "副本较多的数据块"),
                 ]
-            },
-            first_copy,
-            5,
-            0,
-        ),
-        question(
-            "deleted",
-            dead_returns,
-            |_| {
+            })
+            .answer(first_copy)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Hdfs>::new("deleted")
+            .asked_when(dead_returns)
+            .options(|_| {
                 vec![
                     Text::new("none", "都不删除"),
                     Text::new("a replica that is alone in its rack", "独占一个机架的副本"),
                     Text::new("a replica that shares its rack", "与其他副本同机架的副本"),
                 ]
-            },
-            first_deleted,
-            5,
-            0,
-        ),
+            })
+            .answer(first_deleted)
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 

@@ -11,7 +11,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, crash, crashed, everybody_runs, given, on_note, question, restart_somebody, sent, strung, told, track};
+use kit::{Question, ask, crash, crashed, everybody_runs, given, on_note, restart_somebody, sent, strung, told, track};
 
 pub const SCRIPT: Script =
     Script::new("writing", track!("Writing a file", "写入文件", ["story" = "write"]), CARDS, questions)
@@ -21,7 +21,7 @@ const CARDS: &[Card] = &[
     Card::new("boot", everybody_runs)
         .pins(|seen| vec![data_nodes(seen), at_end(seen, held(seen)), known(seen, "files", Nodes(0))]),
     Card::new("ready", |world, _| is_ready(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![reports(seen), known(seen, "where", held(seen))]),
     Card::new("placed", on_note!(Note::Placed(..))).act(put).pins(|seen| {
         vec![
@@ -39,7 +39,7 @@ const CARDS: &[Card] = &[
     Card::new("stamp", on_note!(Note::Restamped(..)))
         .act(break_pipeline)
         .pins(|seen| vec![once_any(fallen(seen.world)), bad_news(seen), known(seen, "stamp", writers(seen))]),
-    Card::new("third", on_note!(Note::Copied(..))).skimmed().pins(|seen| {
+    Card::new("third", on_note!(Note::Copied(..))).fast_forward().pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Answer(_, Reply::Written(..)))),
             copy_order(seen).or_else(|| copy(seen)),
@@ -51,13 +51,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![at_end(seen, partial(seen.world)), known(seen, "stamp", held(seen)), known(seen, "delete", Nodes(0))]
         })
-        .replay(given!["variant" = "no-stamp"], Micros::ZERO, fate_of_partial),
+        .offer_replay(given!["variant" = "no-stamp"], fate_of_partial),
 ];
 
 /// The holders come last, so that the two numbers sit on different nodes.
 fn data_nodes(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
     let (all, held) = (seen.world.protocol().data_nodes(), held(seen));
-    seen.at_end(Subject::Nodes(Nodes(all.0 & !held.0).chain(held).collect()))
+    seen.once_card_reached(Subject::Nodes(Nodes(all.0 & !held.0).chain(held).collect()))
 }
 
 fn writers(seen: &Seen<'_, Hdfs>) -> Nodes {
@@ -105,34 +105,30 @@ fn break_pipeline(world: &Cluster) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
     vec![
-        question(
-            "racks",
-            asks_to_write,
-            |_| {
+        Question::<Hdfs>::new("racks")
+            .asked_when(asks_to_write)
+            .options(|_| {
                 vec![
                     Text::new("one rack at most", "至多一个机架"),
                     Text::new("two racks", "两个机架"),
                     Text::new("three racks", "三个机架"),
                 ]
-            },
-            racks_chosen,
-            1,
-            0,
-        ),
-        question(
-            "mid-write",
-            |world, records| crashed(records) && is_pipeline_broken(world),
-            |_| {
+            })
+            .answer(racks_chosen)
+            .within(Micros::from_s(1))
+            .otherwise(0),
+        Question::<Hdfs>::new("mid-write")
+            .asked_when(|world, records| crashed(records) && is_pipeline_broken(world))
+            .options(|_| {
                 vec![
                     Text::new("it fails", "写入失败"),
                     Text::new("it succeeds without the node", "不靠该节点也能成功"),
                     Text::new("it waits for the node", "等待该节点"),
                 ]
-            },
-            |_, records| Some(matches!(tasks::reply(records)?, Reply::Written(..)).into()),
-            20,
-            2,
-        ),
+            })
+            .answer(|_, records| Some(matches!(tasks::reply(records)?, Reply::Written(..)).into()))
+            .within(Micros::from_s(20))
+            .otherwise(2),
     ]
 }
 

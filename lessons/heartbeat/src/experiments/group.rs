@@ -4,7 +4,8 @@ use super::{DELAY, LOSS, SERVER, loss};
 use crate::protocol::{Heartbeat, Note, Swim};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, World, WorldConfig};
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::scene::Tint;
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep;
 use kit::{noted, param, sent};
@@ -39,21 +40,22 @@ fn missed(members: f64, choices: f64) -> f64 {
 /// The formulas need a group of at least two members.
 #[rustfmt::skip]
 static FIRST_THEORY: [Theory; 4] = [
-    sweep::curve(Text::new("theory, random", "理论值，随机"), 5, 0, |_, n| (n >= 2.0).then(|| 1.0 / (1.0 - missed(n, n - 1.0)))),
-    sweep::curve(Text::new("theory, shuffled", "理论值，洗牌"), 3, 1, |_, n| {
+    Theory { label: Text::new("theory, random", "理论值，随机"), tint: Tint(5), about: Some(0), value: |_, n| (n >= 2.0).then(|| 1.0 / (1.0 - missed(n, n - 1.0))) },
+    Theory { label: Text::new("theory, shuffled", "理论值，洗牌"), tint: Tint(3), about: Some(1), value: |_, n| {
         let others = libm::round(n) - 1.0;
         (n >= 2.0).then(|| (1..=others as u32).map(|t| pow(f64::from(t) / others, others)).sum())
-    }),
-    sweep::curve(Text::new("theory, out of step", "理论值，周期不同步"), 1, 2, |_, n| {
+    } },
+    Theory { label: Text::new("theory, out of step", "理论值，周期不同步"), tint: Tint(1), about: Some(2), value: |_, n| {
         (n >= 2.0).then(|| (n - 1.0) * (1.0 - missed(n, n)) / (n * (1.0 - missed(n, n - 1.0))))
-    }),
+    } },
     sweep::wrong(Text::new("“One whole round”", "“整整一轮”"), |_, n| Some(n - 1.0)),
 ];
 
 #[rustfmt::skip]
 static LARGEST: [Param; 1] = [
-    param!("members", 5..=100, 20, "Largest group", "最大成员数",
-        "Larger groups take longer to measure.", "成员越多，测量越久。"),
+    param!("members", 5..=100, default: 20,
+        label: ("Largest group", "最大成员数"),
+        help: ("Larger groups take longer to measure.", "成员越多，测量越久。")),
 ];
 
 pub const FIRST_DETECTION: Experiment = Experiment {
@@ -69,9 +71,11 @@ pub const FIRST_DETECTION: Experiment = Experiment {
     },
     series: |_| {
         vec![
-            sweep::line(Text::new("random, in step", "随机，周期同步"), 5),
-            sweep::line(Text::new("shuffled, in step", "洗牌，周期同步"), 3),
-            sweep::line(Text::new("out of step, until the ping", "周期不同步，到发出探测为止"), 1),
+            Series { label: Text::new("random, in step", "随机，周期同步"), tint: Tint(5) },
+            Series { label: Text::new("shuffled, in step", "洗牌，周期同步"), tint: Tint(3) },
+            Series {
+                label: Text::new("out of step, until the ping", "周期不同步，到发出探测为止"), tint: Tint(1)
+            },
         ]
     },
     trial: first_detection,
@@ -98,10 +102,10 @@ fn false_probes(params: &Params, _: usize, helpers: f64, seed: u64) -> Option<f6
 
 #[rustfmt::skip]
 static FALSE_THEORY: [Theory; 2] = [
-    sweep::curve(Text::new("theory", "理论值"), 5, 0, |params, k| {
+    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: |params, k| {
         let arrives = 1.0 - loss(params);
         Some((1.0 - pow(arrives, 2.0)) * pow(1.0 - pow(arrives, 4.0), k))
-    }),
+    } },
     sweep::wrong(Text::new("“One message a path”", "“每条路径一条消息”"), |params, k| Some(pow(loss(params), k + 1.0))),
 ];
 
@@ -112,7 +116,7 @@ pub const FALSE_PROBE: Experiment = Experiment {
     y: sweep::log_axis(Text::new("Share of probes that fail", "失败的探测所占比例"), ""),
     params: &LOSS,
     points: |_| (0..=5).map(f64::from).collect(),
-    series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: false_probes,
     summary: Summary::Mean,
     theory: &FALSE_THEORY,

@@ -2,8 +2,9 @@
 
 use crate::protocol::Distribution;
 use engine::i18n::Text;
+use kit::scene::Tint;
 use kit::session::Params;
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::sweep;
 
 /// φ at this many standard deviations above the mean; `None` where the computation gives infinity.
@@ -30,7 +31,7 @@ fn with_error(y: f64) -> f64 {
 }
 
 static THEORY: [Theory; 2] = [
-    sweep::curve(Text::new("theory", "理论值"), 5, 0, by_fraction),
+    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: by_fraction },
     sweep::wrong(Text::new("“Off by only 0.00014”", "“误差只有 0.00014”"), |_, y| Some(with_error(y))),
 ];
 
@@ -43,9 +44,9 @@ pub const APPROXIMATION: Experiment = Experiment {
     points: |_| vec![1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0, 8.3, 9.0],
     series: |_| {
         vec![
-            sweep::line(Text::new("exact", "精确计算"), 5),
-            sweep::line(Text::new("logistic approximation", "逻辑斯谛近似"), 6),
-            sweep::line(Text::new("by subtraction: 1 − F", "用减法：1 − F"), 3),
+            Series { label: Text::new("exact", "精确计算"), tint: Tint(5) },
+            Series { label: Text::new("logistic approximation", "逻辑斯谛近似"), tint: Tint(6) },
+            Series { label: Text::new("by subtraction: 1 − F", "用减法：1 − F"), tint: Tint(3) },
         ]
     },
     trial: computed,

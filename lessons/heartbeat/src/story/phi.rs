@@ -10,7 +10,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Power, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, inputs, question, track};
+use kit::{Question, given, inputs, track};
 
 pub const SCRIPT: Script = Script::new(
     "phi",
@@ -21,7 +21,7 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("learn", |world, _| has_learned(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![intervals(seen), at_monitor(seen, "timeout")]),
     Card::new("late", |world, _| phi(world, world.protocol().monitor(), S2) >= 1.0 && !runs(world, S2))
         .act(pause)
@@ -31,7 +31,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![heard(seen, S2), seen.fact(S2, "silence"), at_monitor(seen, "threshold")]),
     Card::new("restless", |world, _| is_patient(world))
         .act(disturb)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![intervals(seen), at_monitor(seen, "timeout"), at_monitor(seen, "steady")]),
     Card::new("silence", s1_crashes)
         .act(crash_s1)
@@ -42,7 +42,8 @@ const CARDS: &[Card] = &[
     Card::new("kept", trusts_s1)
         .act(end_outage)
         .pins(|seen| vec![seen.fact(S1, "verdict"), at_monitor(seen, "gap"), at_monitor(seen, "timeout")])
-        .replay(given!["variant" = "outages-count"], Micros::from_ms(200), timeout_for_s1),
+        .offer_replay(given!["variant" = "outages-count"], timeout_for_s1)
+        .compare_outcomes_after(Micros::from_ms(200)),
 ];
 
 /// The latency that makes heartbeats irregular: from a few milliseconds to most of an interval.
@@ -136,13 +137,13 @@ fn disturb(world: &World<Heartbeat>) -> Option<Input> {
 /// Those of the fixed timeout, and how the monitor's patience changes with the network.
 fn questions(params: &Params) -> Vec<Prediction<Heartbeat>> {
     let mut all = timeout::questions(params);
-    all.push(question(
-        "patience",
-        |_, records| inputs(records).any(|input| *input == disturbance()),
-        |_| vec![Text::new("as long as before", "与以前一样长"), Text::new("longer", "更长")],
-        |world, _| is_patient(world).then_some(1),
-        5,
-        0,
-    ));
+    all.push(
+        Question::<Heartbeat>::new("patience")
+            .asked_when(|_, records| inputs(records).any(|input| *input == disturbance()))
+            .options(|_| vec![Text::new("as long as before", "与以前一样长"), Text::new("longer", "更长")])
+            .answer(|world, _| is_patient(world).then_some(1))
+            .within(Micros::from_s(5))
+            .otherwise(0),
+    );
     all
 }

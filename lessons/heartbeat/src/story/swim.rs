@@ -9,7 +9,7 @@ use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, given, inputs, is_down, on_note, question, restart_somebody, sent, told, track};
+use kit::{Question, crash, given, inputs, is_down, on_note, restart_somebody, sent, told, track};
 
 pub const SCRIPT: Script =
     Script::new("swim", track!("No monitor (SWIM)", "不用监控器（SWIM）", ["scheme" = "swim"]), CARDS, questions);
@@ -27,16 +27,17 @@ const CARDS: &[Card] = &[
     Card::new("relayed", |_, records| records.iter().any(|record| relayed(record).is_some()))
         .pins(detour_pins)
         // By then the period of the probe is over.
-        .replay(given!["helpers" = 0], Micros::from_ms(340), suspicions),
+        .offer_replay(given!["helpers" = 0], suspicions)
+        .compare_outcomes_after(Micros::from_ms(340)),
     Card::new("suspect", |world, _| is_down(world, S3) && !accusers(world, Status::Suspect).is_empty())
         .act(|world| crash(world, S3))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![Some(Subject::node(S3)), lost_probe(seen), lists(seen)]),
     Card::new("spread", |world, _| accusers(world, Status::Suspect).len() * 2 > running_members(world).count())
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.message(|it| it.arrived && accuses(it.payload)).or_else(|| lists(seen)), lists(seen)]),
     Card::new("faulty", |world, _| accusers(world, Status::Faulty).len() == running_members(world).count())
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![Some(Subject::node(S3)), lists(seen)]),
     Card::new("rejoin", on_note!(Note::Refuted { .. })).act(restart_somebody::<This>).pins(|seen| {
         vec![
@@ -138,33 +139,29 @@ fn cut(world: &World<Heartbeat>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
     vec![
-        question(
-            "indirect",
-            one_link_cut,
-            |_| {
+        Question::<Heartbeat>::new("indirect")
+            .asked_when(one_link_cut)
+            .options(|_| {
                 vec![
                     Text::new("yes, at least one member", "会，至少一个成员"),
                     Text::new("no, nobody", "不会，谁也不会"),
                 ]
-            },
-            |_, records| listed(records, Status::Suspect).map(|_| 0),
-            5,
-            1,
-        ),
-        question(
-            "clears",
-            |_, records| listed(records, Status::Suspect).is_some(),
-            |_| {
+            })
+            .answer(|_, records| listed(records, Status::Suspect).map(|_| 0))
+            .within(Micros::from_s(5))
+            .otherwise(1),
+        Question::<Heartbeat>::new("clears")
+            .asked_when(|_, records| listed(records, Status::Suspect).is_some())
+            .options(|_| {
                 vec![
                     Text::new("a suspect shows that it is alive", "可疑成员证明自己存活"),
                     Text::new("a suspect is declared faulty", "可疑成员被判定为故障"),
                     Text::new("neither, within 30 seconds", "30 秒内两者都不发生"),
                 ]
-            },
-            |_, records| told(records, outcome),
-            30,
-            2,
-        ),
+            })
+            .answer(|_, records| told(records, outcome))
+            .within(Micros::from_s(30))
+            .otherwise(2),
     ]
 }
 

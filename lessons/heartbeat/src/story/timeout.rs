@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, crashed, given, inputs, is_down, notes, on_note, question, sent, told, track};
+use kit::{Question, crash, crashed, given, inputs, is_down, notes, on_note, sent, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "timeout",
@@ -46,11 +46,12 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![seen.messages(|it| it.to == monitor(seen) && it.arrived), at_monitor(seen, "trusts"), alarms(seen)]
         })
-        .replay(given!["act" = "on", "variant" = "acts-in-doubt"], Micros::from_ms(300), still_running),
+        .offer_replay(given!["act" = "on", "variant" = "acts-in-doubt"], still_running)
+        .compare_outcomes_after(Micros::from_ms(300)),
 ];
 
 fn alarms(seen: &Seen<'_, Heartbeat>) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().server_ids().collect(), "alarm"))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().collect(), "alarm"))
 }
 
 fn still_running(world: &World<Heartbeat>, lang: Lang) -> String {
@@ -88,34 +89,40 @@ fn heal(world: &World<Heartbeat>) -> Option<Input> {
 
 pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
     vec![
-        question(
-            "who-notices",
-            |_, records| crashed(records),
-            |_| {
+        Question::<Heartbeat>::new("who-notices")
+            .asked_when(|_, records| crashed(records))
+            .options(|_| {
                 vec![
                     Text::new("nobody within five seconds", "五秒内没有谁发现"),
                     Text::new("the monitor", "监控器"),
                     Text::new("a server", "某台服务器"),
                 ]
-            },
-            who_notices,
-            5,
-            0,
-        ),
-        question("no-heartbeats", |world, records| cut_one_way(world, records, true), who_options, who_suspects, 5, 3),
-        question("no-answers", |world, records| cut_one_way(world, records, false), who_options, who_suspects, 5, 3),
-        question(
-            "after-pause",
-            |world, records| resumed(records) == Some(world.protocol().monitor()),
-            |_| vec![Text::new("nobody", "谁也不怀疑"), Text::new("one server or more", "一台或多台服务器")],
-            |world, records| {
+            })
+            .answer(who_notices)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Heartbeat>::new("no-heartbeats")
+            .asked_when(|world, records| cut_one_way(world, records, true))
+            .options(who_options)
+            .answer(who_suspects)
+            .within(Micros::from_s(5))
+            .otherwise(3),
+        Question::<Heartbeat>::new("no-answers")
+            .asked_when(|world, records| cut_one_way(world, records, false))
+            .options(who_options)
+            .answer(who_suspects)
+            .within(Micros::from_s(5))
+            .otherwise(3),
+        Question::<Heartbeat>::new("after-pause")
+            .asked_when(|world, records| resumed(records) == Some(world.protocol().monitor()))
+            .options(|_| vec![Text::new("nobody", "谁也不怀疑"), Text::new("one server or more", "一台或多台服务器")])
+            .answer(|world, records| {
                 let monitor = world.protocol().monitor();
                 let suspects = |(id, note): (NodeId, &Note)| id == monitor && matches!(note, Note::Suspected { .. });
                 notes(records).any(suspects).then_some(1)
-            },
-            1,
-            0,
-        ),
+            })
+            .within(Micros::from_s(1))
+            .otherwise(0),
     ]
 }
 

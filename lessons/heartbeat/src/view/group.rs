@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::scene::{Capsule, Fact, Form, Piece, Spot, Tint, Zone};
 use kit::session::{NodeFacts, ViewRow};
-use kit::{arc, joined, row, row_if};
+use kit::{arc, joined, memory_row, row_if};
 
 /// The largest group that leaves room for lists and idle links on the stage.
 pub const DETAILED_MAX: u16 = 8;
@@ -19,11 +19,14 @@ const TIMED_MAX: u16 = 16;
 pub fn zone(members: u16, lang: Lang) -> Zone {
     let (all, whole) = ((0..members).map(NodeId), [0.0, 0.0, 1.0, 1.0]);
     match members {
-        ..=DETAILED_MAX => {
-            Zone::new(Form::Ring, all, Spot::new([0.04, 0.0, 0.96, 1.0], 170.0, 2), Spot::new(whole, 120.0, 1))
-        }
-        9..=12 => Zone::new(Form::Ring, all, Spot::new(whole, 120.0, 1), Spot::new(whole, 64.0, 0)),
-        _ => Zone::new(Form::Ring, all, Spot::dots(whole), Spot::dots(whole)).captioned(lang.pick("Members", "成员")),
+        ..=DETAILED_MAX => Zone::of(Form::Ring, all)
+            .on_laptop(Spot::on_stage().x(0.04..=0.96).y(0.0..=1.0).box_width_px(170.0).box_rows(2))
+            .on_phone(Spot::new(whole, 120.0, 1)),
+        9..=12 => Zone::of(Form::Ring, all).on_laptop(Spot::new(whole, 120.0, 1)).on_phone(Spot::new(whole, 64.0, 0)),
+        _ => Zone::of(Form::Ring, all)
+            .on_laptop(Spot::dots(whole))
+            .on_phone(Spot::dots(whole))
+            .captioned(lang.pick("Members", "成员")),
     }
 }
 
@@ -107,12 +110,12 @@ pub fn describe(
 /// The list by status, with incarnations in brackets, and the open probe.
 fn rows(id: NodeId, member: &Member, lang: Lang) -> Vec<ViewRow> {
     let own = member.list[id.index()].incarnation;
-    let mut rows = vec![row(lang.pick("incarnation", "化身号"), own.to_string(), false)];
+    let mut rows = vec![memory_row(lang.pick("incarnation", "化身号"), own.to_string())];
     for status in [Status::Alive, Status::Suspect, Status::Faulty] {
         let entries = (0..).map(NodeId).zip(&member.list);
         let entries = entries.filter(|(of, entry)| *of != id && entry.status == status);
         let names = entries.map(|(of, entry)| format!("S{of} ({})", entry.incarnation));
-        rows.push(row(status_word(status, lang), joined(names, ", "), false));
+        rows.push(memory_row(status_word(status, lang), joined(names, ", ")));
     }
     let target = member.probe.map(|probe| format!("S{}", probe.target));
     rows.push(row_if(lang.pick("waiting for", "正在等待"), target, false));

@@ -17,27 +17,25 @@ pub fn zones(heartbeat: &Heartbeat, lang: Lang) -> Vec<Zone> {
         return vec![group::zone(count, lang)];
     }
     let width = if heartbeat.monitors == 1 { 360.0 } else { 176.0 };
-    let mut zones = vec![Zone::new(
-        Form::Line,
-        heartbeat.monitor_ids(),
-        Spot::new([0.15, 0.0, 0.85, 0.0], 370.0, 3),
-        Spot::new([0.0, 0.0, 1.0, 0.0], width, 3),
-    )];
-    let row = |left, right| Spot::new([left, 1.0, right, 1.0], 160.0, 2);
-    let low = |y| Spot::new([0.0, y, 1.0, y], 115.0, 1);
+    let mut zones = vec![
+        Zone::of(Form::Line, heartbeat.monitor_ids())
+            .on_laptop(Spot::on_stage().x(0.15..=0.85).y(0.0).box_width_px(370.0).box_rows(3))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(width).box_rows(3)),
+    ];
+    let row = |left, right| Spot::on_stage().x(left..=right).y(1.0).box_width_px(160.0).box_rows(2);
+    let low = |y| Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(115.0).box_rows(1);
     match count {
-        ..=3 => zones.push(Zone::new(Form::Line, all, row(0.0, 1.0), low(1.0))),
+        ..=3 => zones.push(Zone::of(Form::Line, all).on_laptop(row(0.0, 1.0)).on_phone(low(1.0))),
         4 | 5 => {
             let (last, step) = (count - 1, 1.0 / f64::from(count - 1));
-            zones.push(Zone::new(Form::Line, [NodeId(0), NodeId(last)], row(0.0, 1.0), low(0.66)));
-            zones.push(Zone::new(Form::Line, (1..last).map(NodeId), row(step, 1.0 - step), low(1.0)));
+            zones.push(Zone::of(Form::Line, [NodeId(0), NodeId(last)]).on_laptop(row(0.0, 1.0)).on_phone(low(0.66)));
+            zones.push(Zone::of(Form::Line, (1..last).map(NodeId)).on_laptop(row(step, 1.0 - step)).on_phone(low(1.0)));
         }
-        _ => zones.push(Zone::new(
-            Form::Grid,
-            all,
-            Spot::new([0.0, 0.66, 1.0, 1.0], 116.0, 1),
-            Spot::new([0.0, 0.6, 1.0, 1.0], 68.0, 0),
-        )),
+        _ => zones.push(
+            Zone::of(Form::Grid, all)
+                .on_laptop(Spot::on_stage().x(0.0..=1.0).y(0.66..=1.0).box_width_px(116.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.6..=1.0).box_width_px(68.0)),
+        ),
     }
     zones
 }

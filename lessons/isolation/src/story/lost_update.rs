@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, everybody_runs, given, no_or_yes, on_note, phrases, question, track};
+use kit::{NO, Question, ask, everybody_runs, given, no_or_yes, on_note, phrases, track};
 
 pub const SCRIPT: Script = Script::new(
     "lost-update",
@@ -29,7 +29,7 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("accounts", everybody_runs)
-        .pins(|seen| vec![seen.fact(DB, "x"), seen.nodes(&[C1, C2]), seen.at_end(Subject::Lamp(1))]),
+        .pins(|seen| vec![seen.fact(DB, "x"), seen.nodes(&[C1, C2]), seen.once_card_reached(Subject::Lamp(1))]),
     Card::new("reads", |world, _| reads(world, C1) > 0)
         .act(|world| start(world, C1, Request::Deposit(X, 10)))
         .pins(|seen| vec![seen.fact(C1, "request"), seen.between(DB, C1)]),
@@ -42,7 +42,7 @@ const CARDS: &[Card] = &[
     Card::new("retry", |world, _| reads(world, C1) > 0).pins(|seen| vec![seen.between(C1, DB), seen.fact(C1, "state")]),
     Card::new("both", |world, _| reply(world, C1).is_some())
         .pins(|seen| vec![seen.facts(&[C1, C2], "state"), seen.fact(DB, "x")])
-        .replay(given!["level" = "read-committed"], Micros::ZERO, balance_words),
+        .offer_replay(given!["level" = "read-committed"], balance_words),
 ];
 
 fn balance_words(world: &World, lang: Lang) -> String {
@@ -51,8 +51,18 @@ fn balance_words(world: &World, lang: Lang) -> String {
 
 fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
     vec![
-        question("deposit-waits", overtakes, no_or_yes, yes_if_c2_waits, 3, 0),
-        question("balance", was_overtaken, |_| BALANCES.to_vec(), final_balance, 3, 3),
+        Question::<Isolation>::new("deposit-waits")
+            .asked_when(overtakes)
+            .options(no_or_yes)
+            .answer(yes_if_c2_waits)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<Isolation>::new("balance")
+            .asked_when(was_overtaken)
+            .options(|_| BALANCES.to_vec())
+            .answer(final_balance)
+            .within(Micros::from_s(3))
+            .otherwise(3),
     ]
 }
 

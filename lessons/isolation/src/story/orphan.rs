@@ -8,7 +8,7 @@ use crate::protocol::{Answer, DB, Isolation, Note, Request};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::Micros;
 use kit::session::{Params, Prediction};
-use kit::{crash, everybody_runs, given, on_note, question, told, track};
+use kit::{Question, crash, everybody_runs, given, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "orphan",
@@ -29,11 +29,12 @@ const CARDS: &[Card] = &[
     Card::new("blocked", on_note!(Note::Blocked { .. }))
         .pins(|seen| vec![seen.between(C2, DB), seen.fact(C2, "state"), seen.node(C1)]),
     Card::new("expired", on_note!(Note::Expired { .. }))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(C1), seen.fact(DB, "x"), seen.fact(C2, "state")]),
     Card::new("undone", |world, _| reply(world, C2).is_some())
         .pins(|seen| vec![seen.fact(DB, "x"), seen.fact(DB, "y")])
-        .replay(given!["idle_ms" = 0], Micros::from_s(1), deposit_words),
+        .offer_replay(given!["idle_ms" = 0], deposit_words)
+        .compare_outcomes_after(Micros::from_s(1)),
 ];
 
 fn deposit_words(world: &World, lang: Lang) -> String {
@@ -47,8 +48,18 @@ const VALUES: &[Text] = &[Text::new("40", "40"), Text::new("50", "50"), OTHER];
 
 fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
     vec![
-        question("reads-what", overtakes, |_| VALUES.to_vec(), value_read, 1, 2),
-        question("freed", on_note!(Note::Blocked { client: C2, .. }), |_| BALANCES.to_vec(), final_balance, 5, 3),
+        Question::<Isolation>::new("reads-what")
+            .asked_when(overtakes)
+            .options(|_| VALUES.to_vec())
+            .answer(value_read)
+            .within(Micros::from_s(1))
+            .otherwise(2),
+        Question::<Isolation>::new("freed")
+            .asked_when(on_note!(Note::Blocked { client: C2, .. }))
+            .options(|_| BALANCES.to_vec())
+            .answer(final_balance)
+            .within(Micros::from_s(5))
+            .otherwise(3),
     ]
 }
 

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::Micros;
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, no_or_yes, question, track};
+use kit::{NO, Question, everybody_runs, given, no_or_yes, track};
 
 pub const SCRIPT: Script = Script::new(
     "read-skew",
@@ -36,8 +36,8 @@ const CARDS: &[Card] = &[
         .act(resume_c1)
         .pins(|seen| vec![seen.between(C1, DB), seen.fact(DB, "y"), seen.fact(C1, "state")]),
     Card::new("sum", |world, _| reply(world, C1).is_some())
-        .pins(|seen| vec![seen.fact(C1, "state"), seen.at_end(Subject::Lamp(2))])
-        .replay(given!["level" = "read-committed"], Micros::ZERO, audit_words),
+        .pins(|seen| vec![seen.fact(C1, "state"), seen.once_card_reached(Subject::Lamp(2))])
+        .offer_replay(given!["level" = "read-committed"], audit_words),
 ];
 
 fn audit_words(world: &World, lang: Lang) -> String {
@@ -54,7 +54,17 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
         reply(world, C1).map(|it| [80, 100, 120].iter().position(|sum| it == Answer::Value(*sum)).unwrap_or(3))
     };
     vec![
-        question("move-waits", overtakes, no_or_yes, yes_if_c2_waits, 3, 0),
-        question("audit-sum", was_overtaken, |_| SUMS.to_vec(), sum, 3, 3),
+        Question::<Isolation>::new("move-waits")
+            .asked_when(overtakes)
+            .options(no_or_yes)
+            .answer(yes_if_c2_waits)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<Isolation>::new("audit-sum")
+            .asked_when(was_overtaken)
+            .options(|_| SUMS.to_vec())
+            .answer(sum)
+            .within(Micros::from_s(3))
+            .otherwise(3),
     ]
 }

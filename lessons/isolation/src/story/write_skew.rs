@@ -9,7 +9,7 @@ use engine::i18n::{Text, say};
 use engine::sim::{Input, Micros};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, no_or_yes, noted, on_note, question, track};
+use kit::{NO, Question, everybody_runs, given, no_or_yes, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "write-skew",
@@ -30,8 +30,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.between(C2, DB), seen.between(DB, C2), seen.fact(C1, "state")]),
     Card::new("first", |world, _| reply(world, C1).is_some()).pins(|seen| vec![seen.fact(DB, "x"), seen.node(C2)]),
     Card::new("refused", |world, _| reply(world, C2).is_some())
-        .pins(|seen| vec![seen.fact(C2, "state"), seen.at_end(Subject::Lamp(3))])
-        .replay(given!["level" = "snapshot"], Micros::ZERO, |world, lang| {
+        .pins(|seen| vec![seen.fact(C2, "state"), seen.once_card_reached(Subject::Lamp(3))])
+        .offer_replay(given!["level" = "snapshot"], |world, lang| {
             say!(lang, "the total is {}", "合计是 {}", total(world))
         }),
 ];
@@ -58,7 +58,17 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
     };
     let aborts = |world: &World, step: Step| ends_deadlock(world, step).then_some(1);
     vec![
-        question("withdrawals", both_have_read, |_| COUNTS.to_vec(), successes, 3, 3),
-        question("cycle", on_note!(Note::Blocked { client: C1, .. }), no_or_yes, aborts, 3, 0),
+        Question::<Isolation>::new("withdrawals")
+            .asked_when(both_have_read)
+            .options(|_| COUNTS.to_vec())
+            .answer(successes)
+            .within(Micros::from_s(3))
+            .otherwise(3),
+        Question::<Isolation>::new("cycle")
+            .asked_when(on_note!(Note::Blocked { client: C1, .. }))
+            .options(no_or_yes)
+            .answer(aborts)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
     ]
 }

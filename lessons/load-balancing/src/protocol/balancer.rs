@@ -13,8 +13,8 @@ const REQUEST: i64 = 1 << 16;
 
 /// The settings that an operator can change while a balancer runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
 pub struct Settings {
-    /// The policy.
     pub policy: Policy,
     /// The kind of probe.
     pub check: Check,

@@ -11,7 +11,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, is_well, question, track};
+use kit::{Question, given, is_well, track};
 
 pub const SCRIPT: Script =
     Script::new("choosing", track!("Choosing a server", "选择服务器", ["mode" = "spread"]), CARDS, questions)
@@ -27,27 +27,28 @@ const CARDS: &[Card] = &[
     }),
     Card::new("turns", |world, _| has_run(world, Policy::RoundRobin, 48) && totals(world)[2] >= 2)
         .act(|world| switch(world, Policy::RoundRobin))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let longest = seen.fact(busiest(seen.world), "queue");
             vec![Some(Subject::fact(b1(seen), "chose")), of_servers(seen, "share"), longest]
         }),
     Card::new("random", shows_random)
         .act(|world| switch(world, Policy::Random))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![rule(seen), seen.fact(busiest(seen.world), "queue"), seen.fact(idlest(seen.world), "queue")]),
-    Card::new("two", shows_two_choices).act(|world| switch(world, Policy::TwoChoices)).skimmed().pins(|seen| {
+    Card::new("two", shows_two_choices).act(|world| switch(world, Policy::TwoChoices)).fast_forward().pins(|seen| {
         let pair = next_pair(seen.world).map_or(seen.node(b1(seen)), |pair| seen.facts(&pair, "open"));
         vec![seen.fact(b1(seen), "drawn"), pair, seen.fact(b1(seen), "rule")]
     }),
     Card::new("least", |world, _| has_run(world, Policy::Least, SAMPLE) && !is_well(world, S3))
         .act(slow_down)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_servers(seen, "open"), seen.node(S3), seen.fact(S3, "share")])
-        .replay(given!["variant" = "stale-load"], A_WHILE, failures),
+        .offer_replay(given!["variant" = "stale-load"], failures)
+        .compare_outcomes_after(A_WHILE),
     Card::new("weights", shows_weights)
         .act(|world| switch(world, Policy::RoundRobin).or_else(|| instruct(world, Ask::Weight(S1, 5))))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(b1(seen), "rule"), of_servers(seen, "share")]),
 ];
 
@@ -108,24 +109,19 @@ fn slow_down(world: &Site) -> Option<Input> {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
-    let question = question::<Balancing>;
     vec![
-        question(
-            "next",
-            |world, _| has_run(world, Policy::RoundRobin, 8),
-            |world| world.protocol().server_ids().map(|id| Text::same(format!("S{id}"))).collect(),
-            |_, records| chosen(records).map(NodeId::index),
-            20,
-            0,
-        ),
-        question(
-            "slow",
-            |world, records| strikes(records, S3, SLOW) && picks(world) < 20,
-            shares,
-            |world, _| share(world, S3),
-            200,
-            1,
-        ),
+        Question::<Balancing>::new("next")
+            .asked_when(|world, _| has_run(world, Policy::RoundRobin, 8))
+            .options(|world| world.protocol().server_ids().map(|id| Text::same(format!("S{id}"))).collect())
+            .answer(|_, records| chosen(records).map(NodeId::index))
+            .within(Micros::from_s(20))
+            .otherwise(0),
+        Question::<Balancing>::new("slow")
+            .asked_when(|world, records| strikes(records, S3, SLOW) && picks(world) < 20)
+            .options(shares)
+            .answer(|world, _| share(world, S3))
+            .within(Micros::from_s(200))
+            .otherwise(1),
     ]
 }
 

@@ -7,57 +7,59 @@ use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer};
 use crate::protocol::{Ask, Backend, Balancer, Balancing, Check, Message, Note, Outcome, QUICK_ERROR};
 use engine::i18n::Text;
-use engine::sim::{Input, NodeFault, NodeId};
+use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, given, is_down, on_note, question, sent, told, track};
+use kit::{Question, crash, given, is_down, on_note, sent, told, track};
 
 pub const SCRIPT: Script =
     Script::new("health", track!("Health checks", "健康检查", ["mode" = "health"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("probe", |_, records| sent(records).any(|(_, it)| matches!(it, Message::Health(..)))).skimmed().pins(
-        |seen| {
+    Card::new("probe", |_, records| sent(records).any(|(_, it)| matches!(it, Message::Health(..))))
+        .fast_forward()
+        .pins(|seen| {
             let probed = probed(seen);
             let probe = seen.message(|it| it.to == probed && matches!(it.payload, Message::Probe(..)));
             vec![probe, seen.fact(probed, "probes")]
-        },
-    ),
+        }),
     Card::new("crash", |world, _| is_down(world, S3) && backend(world, S3).is_some_and(|it| it.open >= 2 || !it.up))
         .act(|world| crash(world, S3))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(S3), seen.fact(S3, "open"), seen.fact(b1(seen), "rule")]),
     Card::new("down", |world, _| is_marked_down(world, S3))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(S3, "verdict"), links_but(seen, S3)]),
     Card::new("back", on_note!(Note::Returned(S3)))
         .act(|world| is_down(world, S3).then(|| Input::node(S3, NodeFault::Restart)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let passed = seen.message(|it| it.from == S3 && matches!(it.payload, Message::Health(..)));
             vec![passed, seen.node(S3), seen.facts(&others(seen, S3), "queue")]
         }),
     Card::new("favourite", |world, _| lies(world) && is_unguarded(world) && picks(world) >= SAMPLE)
         .act(mislead)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_servers(seen, "probes"), result(seen, Outcome::Error), seen.fact(S2, "share")]),
     Card::new("ejected", on_note!(Note::Ejected(S2, _)))
         .act(|world| instruct(world, Ask::Passive(true)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(b1(seen), "checks"), seen.fact(S2, "verdict"), links_but(seen, S2)])
-        .replay(given!["variant" = "black-hole"], A_WHILE, failures),
+        .offer_replay(given!["variant" = "black-hole"], failures)
+        .compare_outcomes_after(A_WHILE),
     Card::new("outage", |world, _| is_running_out(world))
         .act(|world| instruct(world, Ask::Check(Check::Deep)).or_else(|| crash(world, world.protocol().database())))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let protocol = seen.world.protocol();
             let down: Vec<_> = protocol.server_ids().filter(|id| is_marked_down(seen.world, *id)).collect();
             vec![seen.node(protocol.database()), seen.fact(b1(seen), "checks"), seen.facts(&down, "probes")]
         }),
     Card::new("panic", |world, records| panics_with_none_up(world) && serves(records))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_servers(seen, "probes"), seen.fact(b1(seen), "checks"), result(seen, Outcome::Served)])
-        .replay(given!["panic_pct" = 0], A_WHILE, failures),
+        .offer_replay(given!["panic_pct" = 0], failures)
+        .compare_outcomes_after(A_WHILE),
 ];
 
 const LIE: NodeFault = NodeFault::Lie(QUICK_ERROR);
@@ -112,41 +114,36 @@ fn mislead(world: &Site) -> Option<Input> {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
-    let question = question::<Balancing>;
     vec![
-        question(
-            "lost",
-            |world, records| {
+        Question::<Balancing>::new("lost")
+            .asked_when(|world, records| {
                 strikes(records, S3, NodeFault::Crash) && backend(world, S3).is_some_and(|it| it.failed == 0)
-            },
-            |_| vec![Text::new("fewer than 12", "少于 12 个"), Text::new("12 or more", "12 个或更多")],
-            |world, _| backend(world, S3).filter(|it| !it.up).map(|it| usize::from(it.failed + it.open >= 12)),
-            60,
-            1,
-        ),
-        question(
-            "liar",
-            |world, records| strikes(records, S2, LIE) && is_unguarded(world) && picks(world) < 20,
-            shares,
-            |world, _| share(world, S2),
-            200,
-            1,
-        ),
-        question(
-            "pages",
-            |world, records| {
+            })
+            .options(|_| vec![Text::new("fewer than 12", "少于 12 个"), Text::new("12 or more", "12 个或更多")])
+            .answer(|world, _| backend(world, S3).filter(|it| !it.up).map(|it| usize::from(it.failed + it.open >= 12)))
+            .within(Micros::from_s(60))
+            .otherwise(1),
+        Question::<Balancing>::new("liar")
+            .asked_when(|world, records| strikes(records, S2, LIE) && is_unguarded(world) && picks(world) < 20)
+            .options(shares)
+            .answer(|world, _| share(world, S2))
+            .within(Micros::from_s(200))
+            .otherwise(1),
+        Question::<Balancing>::new("pages")
+            .asked_when(|world, records| {
                 strikes(records, world.protocol().database(), NodeFault::Crash)
                     && balancer(world).is_some_and(|it| it.settings.check == Check::Deep)
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("They are refused.", "被拒绝。"),
                     Text::new("They still reach the servers.", "仍然发往服务器。"),
                 ]
-            },
-            |_, records| told(records, |_, note| [Note::NoServer, Note::Panic(true)].iter().position(|it| it == note)),
-            60,
-            1,
-        ),
+            })
+            .answer(|_, records| {
+                told(records, |_, note| [Note::NoServer, Note::Panic(true)].iter().position(|it| it == note))
+            })
+            .within(Micros::from_s(60))
+            .otherwise(1),
     ]
 }

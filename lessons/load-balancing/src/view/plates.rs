@@ -31,37 +31,39 @@ pub fn zones(it: &Balancing, lang: Lang) -> Vec<Zone> {
         _ => ([0.0, 0.7, 1.0, 0.7], [0.0, 1.0, 1.0, 1.0], 84.0, 1),
     };
     let tall = |edge: f64, inner: f64| match all {
-        ..=FEW => Spot::new([0.0, edge, 1.0, edge], 117.0, 2),
-        _ if all <= ROOMY => Spot::new([0.0, edge, 1.0, edge], 68.0, 1),
-        _ => Spot::new([0.0, edge.min(inner), 1.0, edge.max(inner)], 66.0, 0),
+        ..=FEW => Spot::on_stage().x(0.0..=1.0).y(edge).box_width_px(117.0).box_rows(2),
+        _ if all <= ROOMY => Spot::on_stage().x(0.0..=1.0).y(edge).box_width_px(68.0).box_rows(1),
+        _ => Spot::on_stage().x(0.0..=1.0).y(edge.min(inner)..=edge.max(inner)).box_width_px(66.0),
     };
     // On a phone, messages need room above the balancer's tab.
     let y = if all <= ROOMY { 0.555 } else { 0.5 };
     let balancers = match it.balancers {
-        1 => (Spot::new([0.5, 0.0, 0.5, 0.0], 260.0, 2), Spot::new([0.5, y, 0.5, y], 196.0, 2)),
-        _ => (Spot::new([0.34, 0.0, 0.66, 0.0], 220.0, 3), Spot::new([0.35, 0.5, 0.65, 0.5], 84.0, 0)),
+        1 => (
+            Spot::on_stage().x(0.5).y(0.0).box_width_px(260.0).box_rows(2),
+            Spot::on_stage().x(0.5).y(y).box_width_px(196.0).box_rows(2),
+        ),
+        _ => (
+            Spot::on_stage().x(0.34..=0.66).y(0.0).box_width_px(220.0).box_rows(3),
+            Spot::on_stage().x(0.35..=0.65).y(0.5).box_width_px(84.0),
+        ),
     };
     let users = (1..=it.users).map(|k| NodeId(database.0 + k));
     // Three groups of users are dots on a phone.
     let caption = if it.users > 2 { lang.pick("Users", "用户") } else { "" };
     vec![
-        Zone::new(Form::Grid, (0..half).map(NodeId), Spot::new(first, width, rows), tall(0.0, 0.2)),
-        Zone::new(Form::Grid, (half..all).map(NodeId), Spot::new(second, width, rows), tall(1.0, 0.8)),
-        Zone::new(Form::Line, it.balancer_ids(), balancers.0, balancers.1),
-        Zone::new(
-            Form::Line,
-            [database],
-            Spot::new([1.0, 0.15, 1.0, 0.15], 160.0, 0),
-            Spot::new([1.0, 0.5, 1.0, 0.5], 68.0, 1),
-        )
-        .aside(),
-        Zone::new(
-            Form::Line,
-            users,
-            Spot::new([0.0, 0.0, 0.0, 0.33], 170.0, 1),
-            Spot::new([0.0, 0.4, 0.0, 0.6], 60.0, 0),
-        )
-        .captioned(caption),
+        Zone::of(Form::Grid, (0..half).map(NodeId)).on_laptop(Spot::new(first, width, rows)).on_phone(tall(0.0, 0.2)),
+        Zone::of(Form::Grid, (half..all).map(NodeId))
+            .on_laptop(Spot::new(second, width, rows))
+            .on_phone(tall(1.0, 0.8)),
+        Zone::of(Form::Line, it.balancer_ids()).on_laptop(balancers.0).on_phone(balancers.1),
+        Zone::of(Form::Line, [database])
+            .on_laptop(Spot::on_stage().x(1.0).y(0.15).box_width_px(160.0))
+            .on_phone(Spot::on_stage().x(1.0).y(0.5).box_width_px(68.0).box_rows(1))
+            .aside(),
+        Zone::of(Form::Line, users)
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0..=0.33).box_width_px(170.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0).y(0.4..=0.6).box_width_px(60.0))
+            .captioned(caption),
     ]
 }
 

@@ -11,19 +11,18 @@ pub type Attempt = u64;
 
 /// The unique name of an attempt.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Claim {
-    /// The worker.
     pub worker: NodeId,
-    /// Its attempt.
     pub attempt: Attempt,
 }
 
 /// A lease on the lock or on a place in the queue.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Grant {
     /// The attempt that asked for it.
     pub attempt: Attempt,
-    /// Its token.
     pub token: Token,
     /// The sending time of the request, on the worker's monotonic clock.
     pub sent: Micros,

@@ -55,8 +55,8 @@ impl Book {
 
 /// A holder or waiter.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Entry {
-    /// Its token.
     pub token: Token,
     /// The session that keeps it alive, which is also its GUID.
     pub owner: Claim,

@@ -12,7 +12,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, on_note, question, track};
+use kit::{Question, ask, everybody_runs, given, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("leases", track!("Leases and tokens", "租约与令牌", ["mode" = "lease"]), CARDS, questions)
@@ -29,7 +29,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("check", on_note!(Note::Decided(true)))
         .act(long_job)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_first(seen, "job"), of_first(seen, "lease")]),
     Card::new("pause", holder_stopped)
         .act(|world| hit_writer(world, NodeFault::Pause))
@@ -41,7 +41,7 @@ const CARDS: &[Card] = &[
     Card::new("refuse", on_note!(Note::Refused(_, true)))
         .act(|world| hit_writer(world, NodeFault::Resume))
         .pins(|seen| vec![write(seen), of_storage(seen, "rule")])
-        .replay(given!["variant" = "no-token"], Micros::ZERO, additions),
+        .offer_replay(given!["variant" = "no-token"], additions),
 ];
 
 fn granted(seen: &Seen<'_, Locks>) -> Option<Subject> {
@@ -71,34 +71,30 @@ fn holder_stopped(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
 fn questions(params: &Params) -> Vec<Prediction<Locks>> {
     let seconds = horizon_s(params);
     vec![
-        question(
-            "when-free",
-            holder_stopped,
-            |_| {
+        Question::<Locks>::new("when-free")
+            .asked_when(holder_stopped)
+            .options(|_| {
                 vec![
                     Text::new("at once", "立即"),
                     Text::new("when the lease expires", "租约到期时"),
                     Text::new("not before the holder returns", "持有者回来之前不会"),
                 ]
-            },
-            by_note!(Note::Released(..) => 0, Note::Expired(..) => 1),
-            seconds,
-            2,
-        ),
-        question(
-            "whose-write",
-            writer_resumed,
-            |_| {
+            })
+            .answer(by_note!(Note::Released(..) => 0, Note::Expired(..) => 1))
+            .within(Micros::from_s(seconds))
+            .otherwise(2),
+        Question::<Locks>::new("whose-write")
+            .asked_when(writer_resumed)
+            .options(|_| {
                 vec![
                     Text::new("S accepts it", "被 S 接受"),
                     Text::new("S refuses it", "被 S 拒绝"),
                     Text::new("it never reaches S", "不会到达 S"),
                 ]
-            },
-            by_note!(Note::Wrote(..) => 0, Note::Refused(_, true) => 1),
-            seconds,
-            2,
-        ),
+            })
+            .answer(by_note!(Note::Wrote(..) => 0, Note::Refused(_, true) => 1))
+            .within(Micros::from_s(seconds))
+            .otherwise(2),
     ]
 }
 

@@ -7,10 +7,10 @@ use crate::LocksLesson as This;
 use crate::facts::{jumped, owner, workers};
 use crate::properties::monitors::{late_write, lost_update, two_believe};
 use crate::protocol::{Locks, Message, Note, Phase, Request, Worker};
-use engine::sim::{Input, NodeFault, NodeId, Record, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, on_note, question, sent, track};
+use kit::{Question, everybody_runs, on_note, sent, track};
 
 pub const SCRIPT: Script = Script::new("redlock", track!("Redlock", "Redlock", ["mode" = "redlock"]), CARDS, questions);
 
@@ -24,8 +24,8 @@ const CARDS: &[Card] = &[
     }),
     Card::new("cut", |world, _| cut_off(world).is_none()).act(cut_off).pins(|seen| {
         vec![
-            seen.at_end(Subject::Link(first_worker(seen), DISTANT[0])),
-            seen.at_end(Subject::Facts(seen.world.protocol().worker_ids().skip(1).collect(), "has")),
+            seen.once_card_reached(Subject::Link(first_worker(seen), DISTANT[0])),
+            seen.once_card_reached(Subject::Facts(seen.world.protocol().worker_ids().skip(1).collect(), "has")),
         ]
     }),
     Card::new("majority", on_note!(Note::Holds(_))).act(long_job).pins(|seen| vec![keys(seen), of_first(seen, "has")]),
@@ -34,10 +34,14 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![keys(seen), of_workers(seen, |node| node.phase == Phase::BackingOff, "has")]),
     Card::new("jump", jumped).act(jump).pins(|seen| vec![seen.node(SHARED), seen.node(first_worker(seen))]),
     Card::new("two", |world, records| two_believe(world, records).is_some()).pins(|seen| {
-        vec![taker(seen).and(seen.at_end(Subject::Set(1))), seen.at_end(Subject::Set(0)), seen.node(SHARED)]
+        vec![
+            taker(seen).and(seen.once_card_reached(Subject::Set(1))),
+            seen.once_card_reached(Subject::Set(0)),
+            seen.node(SHARED),
+        ]
     }),
     Card::new("lost", stale_write)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![of_storage(seen, "writers"), seen.node(seen.world.protocol().storage())]),
 ];
 
@@ -50,7 +54,7 @@ const DISTANT: [NodeId; 2] = [NodeId(3), NodeId(4)];
 fn keys(seen: &Seen<'_, Locks>) -> Option<Subject> {
     let (world, first) = (seen.world, first_worker(seen));
     let granting = world.protocol().server_ids().filter(|id| owner(world, *id).is_some_and(|it| it.worker == first));
-    seen.at_end(Subject::Facts(granting.collect(), "key"))
+    seen.once_card_reached(Subject::Facts(granting.collect(), "key"))
 }
 
 fn cut_off(world: &World<Locks>) -> Option<Input> {
@@ -70,15 +74,18 @@ fn stale_write(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
 fn questions(params: &Params) -> Vec<Prediction<Locks>> {
     let seconds = horizon_s(params);
     vec![
-        question("enough", asks_through_cut, yes_or_no, by_note!(Note::Holds(_) => 0, Note::Outvoted => 1), seconds, 1),
-        question(
-            "jump",
-            |world, records| jumped(world, records) && workers(world, Worker::holds).count() == 1,
-            yes_or_no,
-            |world, records| two_believe(world, records).map(|_| 0),
-            seconds,
-            1,
-        ),
+        Question::<Locks>::new("enough")
+            .asked_when(asks_through_cut)
+            .options(yes_or_no)
+            .answer(by_note!(Note::Holds(_) => 0, Note::Outvoted => 1))
+            .within(Micros::from_s(seconds))
+            .otherwise(1),
+        Question::<Locks>::new("jump")
+            .asked_when(|world, records| jumped(world, records) && workers(world, Worker::holds).count() == 1)
+            .options(yes_or_no)
+            .answer(|world, records| two_believe(world, records).map(|_| 0))
+            .within(Micros::from_s(seconds))
+            .otherwise(1),
     ]
 }
 

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, is_down, on_note, question, track};
+use kit::{Question, everybody_runs, given, is_down, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("zookeeper", track!("ZooKeeper's queue", "ZooKeeper 队列", ["mode" = "queue"]), CARDS, questions);
@@ -38,11 +38,13 @@ const CARDS: &[Card] = &[
             vec![crashed.map(Subject::node), of_service(seen, "queue"), of_service(seen, "lease")]
         },
     ),
-    Card::new("woken", on_note!(Note::Expired(..))).skimmed().pins(|seen| vec![of_service(seen, "lease"), event(seen)]),
+    Card::new("woken", on_note!(Note::Expired(..)))
+        .fast_forward()
+        .pins(|seen| vec![of_service(seen, "lease"), event(seen)]),
     Card::new("again", on_note!(Note::Watching(..)))
         .pins(|seen| vec![listed(seen), of_service(seen, "holder"), of_workers(seen, Worker::waits, "job")])
-        .replay(given!["variant" = "no-recheck"], Micros::ZERO, holders),
-    Card::new("release", on_note!(Note::Released(..))).skimmed().pins(|seen| {
+        .offer_replay(given!["variant" = "no-recheck"], holders),
+    Card::new("release", on_note!(Note::Released(..))).fast_forward().pins(|seen| {
         vec![seen.carrying(|it| matches!(it, Message::Release(_))), of_service(seen, "queue"), event(seen)]
     }),
     Card::new("turn", on_note!(Note::Holds(_)))
@@ -76,21 +78,19 @@ fn crash_middle(world: &World<Locks>) -> Option<Input> {
 fn questions(params: &Params) -> Vec<Prediction<Locks>> {
     let seconds = horizon_s(params);
     vec![
-        question(
-            "how-many",
-            two_watch,
-            |_| vec![Text::new("all of them", "全部"), Text::new("one", "一个"), Text::new("none", "一个也没有")],
-            by_note!(Note::Released(_, 2..) => 0, Note::Released(_, 1) => 1, Note::Released(..) => 2),
-            seconds,
-            2,
-        ),
-        question(
-            "who-next",
-            on_note!(Note::Expired(_, 1)),
-            yes_or_no,
-            by_note!(Note::Holds(_) => 0, Note::Watching(..) => 1),
-            seconds,
-            1,
-        ),
+        Question::<Locks>::new("how-many")
+            .asked_when(two_watch)
+            .options(|_| {
+                vec![Text::new("all of them", "全部"), Text::new("one", "一个"), Text::new("none", "一个也没有")]
+            })
+            .answer(by_note!(Note::Released(_, 2..) => 0, Note::Released(_, 1) => 1, Note::Released(..) => 2))
+            .within(Micros::from_s(seconds))
+            .otherwise(2),
+        Question::<Locks>::new("who-next")
+            .asked_when(on_note!(Note::Expired(_, 1)))
+            .options(yes_or_no)
+            .answer(by_note!(Note::Holds(_) => 0, Note::Watching(..) => 1))
+            .within(Micros::from_s(seconds))
+            .otherwise(1),
     ]
 }

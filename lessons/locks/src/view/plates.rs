@@ -12,47 +12,63 @@ use kit::{arc, is_well, joined};
 const LISTED_MAX: usize = 4;
 
 fn line(ids: core::ops::Range<u16>, wide: Spot, tall: Spot) -> Zone {
-    Zone::new(Form::Line, ids.map(NodeId), wide, tall)
+    Zone::of(Form::Line, ids.map(NodeId)).on_laptop(wide).on_phone(tall)
 }
 
 /// The workers face the lock service and the storage, which never talk to each other.
 pub fn zones(locks: &Locks) -> Vec<Zone> {
     let (first, end) = (locks.servers + 1, locks.servers + 1 + locks.workers);
-    let row = Spot::new([0.0, 1.0, 1.0, 1.0], 115.0, 2);
+    let row = Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(2);
     if locks.mode == Mode::Redlock {
         let servers = |ids, [left, right]: [f64; 2], from, to, width| {
-            line(ids, Spot::new([left, 0.02, right, 0.02], 136.0, 1), Spot::new([from, 0.02, to, 0.02], width, 1))
+            line(
+                ids,
+                Spot::on_stage().x(left..=right).y(0.02).box_width_px(136.0).box_rows(1),
+                Spot::on_stage().x(from..=to).y(0.02).box_width_px(width).box_rows(1),
+            )
         };
         // The middle server needs room for the sign of its clock.
         return vec![
             servers(0..2, [0.0, 0.215], 0.0, 0.23, 62.0),
             servers(2..3, [0.43, 0.43], 0.5, 0.5, 84.0),
             servers(3..5, [0.645, 0.86], 0.77, 1.0, 62.0),
-            line(5..6, Spot::new([1.0, 0.52, 1.0, 0.52], 200.0, 3), Spot::new([1.0, 0.48, 1.0, 0.48], 165.0, 3))
-                .aside(),
-            line(first..end, Spot::new([0.0, 1.0, 0.7, 1.0], 200.0, 3), row),
+            line(
+                5..6,
+                Spot::on_stage().x(1.0).y(0.52).box_width_px(200.0).box_rows(3),
+                Spot::on_stage().x(1.0).y(0.48).box_width_px(165.0).box_rows(3),
+            )
+            .aside(),
+            line(first..end, Spot::on_stage().x(0.0..=0.7).y(1.0).box_width_px(200.0).box_rows(3), row),
         ];
     }
     let rows = if locks.mode == Mode::Queue { [3, 2] } else { [2, 3] };
     let mut zones = vec![
         line(
             0..1,
-            Spot::new([1.0, 0.0, 1.0, 0.0], 290.0, rows[0]).large(),
-            Spot::new([0.0, 0.0, 0.0, 0.0], 184.0, rows[0]),
+            Spot::on_stage().x(1.0).y(0.0).box_width_px(290.0).box_rows(rows[0]).large(),
+            Spot::on_stage().x(0.0).y(0.0).box_width_px(184.0).box_rows(rows[0]),
         ),
         line(
             1..2,
-            Spot::new([1.0, 1.0, 1.0, 1.0], 290.0, rows[1]).large(),
-            Spot::new([1.0, 0.0, 1.0, 0.0], 166.0, rows[1]),
+            Spot::on_stage().x(1.0).y(1.0).box_width_px(290.0).box_rows(rows[1]).large(),
+            Spot::on_stage().x(1.0).y(0.0).box_width_px(166.0).box_rows(rows[1]),
         ),
     ];
     // The story of the queue needs the storage only at its end.
     zones[1].aside = locks.mode == Mode::Queue;
-    let column = |top, bottom| Spot::new([0.0, top, 0.0, bottom], 250.0, rows[1]);
+    let column = |top, bottom| Spot::on_stage().x(0.0).y(top..=bottom).box_width_px(250.0).box_rows(rows[1]);
     if locks.mode == Mode::Lease && locks.workers == 3 {
         // A phone has room for the lease of one worker, and the story is about the first.
-        zones.push(line(first..first + 1, column(0.0, 0.0), Spot::new([0.0, 1.0, 0.0, 1.0], 150.0, 3)));
-        zones.push(line(first + 1..end, column(0.5, 1.0), Spot::new([0.6, 1.0, 1.0, 1.0], 98.0, 2)));
+        zones.push(line(
+            first..first + 1,
+            column(0.0, 0.0),
+            Spot::on_stage().x(0.0).y(1.0).box_width_px(150.0).box_rows(3),
+        ));
+        zones.push(line(
+            first + 1..end,
+            column(0.5, 1.0),
+            Spot::on_stage().x(0.6..=1.0).y(1.0).box_width_px(98.0).box_rows(2),
+        ));
     } else {
         zones.push(line(first..end, column(0.0, 1.0), row));
     }

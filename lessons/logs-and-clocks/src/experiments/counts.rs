@@ -5,7 +5,7 @@ use crate::protocol::{Clocks, Entry, Event, Log, Request, Stamp, is_consistent};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Random, World, WorldConfig};
 use kit::scene::Tint;
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep;
 use kit::{ask, param};
@@ -53,7 +53,7 @@ pub const COUNTER: Experiment = Experiment {
     y: sweep::axis(Text::new("Highest count at the receiver", "收款方的最大计数"), ""),
     params: &[],
     points: |_| vec![5.0, 10.0, 20.0, 35.0, 50.0, 75.0, 100.0],
-    series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: highest_counter,
     summary: Summary::Mean,
     theory: &COUNTER_THEORY,
@@ -62,10 +62,12 @@ pub const COUNTER: Experiment = Experiment {
 
 #[rustfmt::skip]
 static PARAMS: [Param; 2] = [
-    param!("events", 2..=20, 9, "Events per bank, m", "每家银行的事件数 m",
-        "The length of each log.", "每份日志的长度。"),
-    param!("sent", 1..=20, 5, "Position of the payment, i", "付款的位置 i",
-        "Its position in the payer's log, at most m.", "付款在付款方日志中的位置，至多为 m。"),
+    param!("events", 2..=20, default: 9,
+        label: ("Events per bank, m", "每家银行的事件数 m"),
+        help: ("The length of each log.", "每份日志的长度。")),
+    param!("sent", 1..=20, default: 5,
+        label: ("Position of the payment, i", "付款的位置 i"),
+        help: ("Its position in the payer's log, at most m.", "付款在付款方日志中的位置，至多为 m。")),
 ];
 
 /// The number of events per bank, and the position of the payment.
@@ -115,7 +117,7 @@ pub const CUT: Experiment = Experiment {
     y: sweep::axis(Text::new("Share of consistent cuts", "一致割集的比例"), ""),
     params: &PARAMS,
     points: |params| (1..=sizes(params)[0]).map(f64::from).collect(),
-    series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: random_cut,
     summary: Summary::Share,
     theory: &CUT_THEORY,

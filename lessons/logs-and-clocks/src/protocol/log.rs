@@ -25,12 +25,11 @@ pub enum Event {
 
 /// One entry of a bank's log: one event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Entry {
-    /// The bank.
     pub bank: NodeId,
     /// Its number in the log of that bank, from one.
     pub number: u32,
-    /// The event.
     pub event: Event,
     /// The bank's wall-clock time, in microseconds since the run began.
     pub clock_us: i64,

@@ -9,10 +9,10 @@ use crate::properties::{has_collected, written};
 use crate::protocol::{Clocks, Event, Message, Note, Order, Request, Standing};
 use crate::view::{backup, collected};
 use engine::i18n::Text;
-use engine::sim::{Input, Record, World};
+use engine::sim::{Input, Micros, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, on_note, question, track};
+use kit::{Question, ask, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("backup", track!("A backup of all banks", "所有银行的备份", ["mode" = "backup"]), CARDS, questions);
@@ -54,7 +54,7 @@ fn line(seen: &Seen<'_, Clocks>) -> Option<Subject> {
 }
 
 fn money_of_others(seen: &Seen<'_, Clocks>) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "money"))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "money"))
 }
 
 /// One question stands for all, which would cover the log.
@@ -90,22 +90,22 @@ fn receipts(world: &World<Clocks>) -> i32 {
 
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
-        question(
-            "sum-by-time",
-            |world, records| is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Clock),
-            options,
-            sum,
-            5,
-            0,
-        ),
-        question(
-            "sum-by-hybrid",
-            |world, records| is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Hybrid),
-            options,
-            sum,
-            5,
-            0,
-        ),
+        Question::<Clocks>::new("sum-by-time")
+            .asked_when(|world, records| {
+                is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Clock)
+            })
+            .options(options)
+            .answer(sum)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Clocks>::new("sum-by-hybrid")
+            .asked_when(|world, records| {
+                is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Hybrid)
+            })
+            .options(options)
+            .answer(sum)
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 

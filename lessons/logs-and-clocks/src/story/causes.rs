@@ -14,7 +14,7 @@ use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, given, question, track};
+use kit::{Question, ask, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "causes",
@@ -54,7 +54,7 @@ const CARDS: &[Card] = &[
         .act(|world| pay(world, B2, B1))
         .pins(|seen| vec![payment(seen), seen.fact(B1, "known"), seen.fact(B1, "rule")])
         .only_if(has_b3)
-        .replay(given!["variant" = "vector-pruned"], Micros::ZERO, vector_of_b1),
+        .offer_replay(given!["variant" = "vector-pruned"], vector_of_b1),
 ];
 
 fn vector_of_b1(world: &World<Clocks>, lang: Lang) -> String {
@@ -75,26 +75,22 @@ const WORTH_ASKING_US: i64 = 100_000;
 
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
-        question(
-            "first-line",
-            |world, records| sorts_by(world, Order::Clock) && pays_into_the_past(world, records),
-            |_| vec![Text::new("the payment", "付款"), Text::new("the receipt", "收款")],
-            first_line,
-            5,
-            0,
-        ),
-        question(
-            "where-listed",
-            |world, records| {
+        Question::<Clocks>::new("first-line")
+            .asked_when(|world, records| sorts_by(world, Order::Clock) && pays_into_the_past(world, records))
+            .options(|_| vec![Text::new("the payment", "付款"), Text::new("the receipt", "收款")])
+            .answer(first_line)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Clocks>::new("where-listed")
+            .asked_when(|world, records| {
                 let entry = written(world, records);
                 let checks = entry.is_some_and(|entry| entry.event == Event::Checked);
                 checks && sorts_by(world, Order::Lamport)
-            },
-            |_| vec![Text::new("at the end", "在末尾"), Text::new("further up", "在更靠前的地方")],
-            where_listed,
-            5,
-            0,
-        ),
+            })
+            .options(|_| vec![Text::new("at the end", "在末尾"), Text::new("further up", "在更靠前的地方")])
+            .answer(where_listed)
+            .within(Micros::from_s(5))
+            .otherwise(0),
         vector_question("next-vector"),
     ]
 }

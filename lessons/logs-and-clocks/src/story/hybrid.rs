@@ -10,7 +10,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, noted, on_note, question, track};
+use kit::{Question, given, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("hybrid", track!("Hybrid clocks", "混合时钟", ["mode" = "hybrid"]), CARDS, questions);
@@ -31,7 +31,7 @@ const CARDS: &[Card] = &[
     Card::new("refused", on_note!(Note::Refused { .. }))
         .act(|world| pay(world, B1, B2))
         .pins(|seen| vec![payment(seen), seen.fact(B2, "refused")])
-        .replay(given!["variant" = "believes-all"], Micros::ZERO, time_of_b2),
+        .offer_replay(given!["variant" = "believes-all"], time_of_b2),
 ];
 
 /// How far the story sets the clock of B1 ahead, in microseconds: first within the bound, then far beyond it.
@@ -39,7 +39,7 @@ const AHEAD_US: i64 = 300_000;
 const FAR_AHEAD_US: i64 = 3_600_000_000;
 
 fn misled(seen: &Seen<'_, Clocks>) -> Option<Subject> {
-    seen.at_end(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "misled"))
+    seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "misled"))
 }
 
 fn time_of_b2(world: &World<Clocks>, lang: Lang) -> String {
@@ -64,22 +64,18 @@ const ABSURD_US: i64 = 60_000_000;
 
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
-        question(
-            "which-time",
-            |world, records| (WORTH_ASKING_US..ABSURD_US).contains(&payment_ahead_us(world, records)),
-            options,
-            taken_over,
-            5,
-            0,
-        ),
-        question(
-            "an-hour-ahead",
-            |world, records| payment_ahead_us(world, records) >= ABSURD_US,
-            options,
-            taken_over,
-            5,
-            0,
-        ),
+        Question::<Clocks>::new("which-time")
+            .asked_when(|world, records| (WORTH_ASKING_US..ABSURD_US).contains(&payment_ahead_us(world, records)))
+            .options(options)
+            .answer(taken_over)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Clocks>::new("an-hour-ahead")
+            .asked_when(|world, records| payment_ahead_us(world, records) >= ABSURD_US)
+            .options(options)
+            .answer(taken_over)
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 

@@ -11,7 +11,7 @@ use crate::view::{clocks, collected};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::session::{Params, Prediction};
-use kit::{ask, given, question, track};
+use kit::{Question, ask, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "lamport-and-vector",
@@ -30,7 +30,7 @@ const CARDS: &[Card] = &[
     Card::new("larger", |world, _| has_entry(world, B2) && is_settled(world))
         .pins(|seen| vec![payment(seen), seen.fact(B2, "rule"), place(seen, Some(RECEIPT))])
         .only_if(has_b3)
-        .replay(given!["variant" = "receive-ignored"], Micros::ZERO, lamport_times),
+        .offer_replay(given!["variant" = "receive-ignored"], lamport_times),
     Card::new("before", |world, _| is_compared(world, B1))
         .act(|world| compare(world, B1))
         .pins(|seen| vec![first_entry(seen, B1), place(seen, Some(RECEIPT))])
@@ -87,18 +87,16 @@ fn compare(world: &World<Clocks>, bank: NodeId) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
-        question(
-            "next-number",
-            |world, records| {
+        Question::<Clocks>::new("next-number")
+            .asked_when(|world, records| {
                 let times = [B1, B2].map(|bank| clocks(world, bank).time);
                 let event = written(world, records).map(|entry| entry.event);
                 event == Some(Event::Paid { to: B2 }) && times == [2, 0]
-            },
-            |_| ["1", "2", "3"].map(|it| Text::new(it, it)).into(),
-            next_number,
-            5,
-            0,
-        ),
+            })
+            .options(|_| ["1", "2", "3"].map(|it| Text::new(it, it)).into())
+            .answer(next_number)
+            .within(Micros::from_s(5))
+            .otherwise(0),
         vector_question("merged-vector"),
     ]
 }

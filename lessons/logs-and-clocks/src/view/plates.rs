@@ -7,25 +7,26 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Cell, Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::{NodeFacts, ViewRow};
-use kit::{NOBODY, joined, row};
+use kit::{NOBODY, disk_row, joined};
 
 /// The colour of the vectors and hybrid times that travel with payments.
 pub const STAMP: Tint = Tint(4);
 
 /// B2, which the stories pay, stands between the other banks. The collector stands above its log.
 pub fn zones(banks: u16) -> Vec<Zone> {
-    let log = |wide| Zone::new(Form::Backdrop(table::AREA), [], Spot::dots(wide), Spot::dots([0.0, 0.675, 1.0, 1.0]));
+    let log = |wide| {
+        Zone::of(Form::Backdrop(table::AREA), [])
+            .on_laptop(Spot::dots(wide))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.675..=1.0))
+    };
     if banks > 3 {
-        let all = Zone::new(
-            Form::Grid,
-            (0..=banks).map(NodeId),
-            Spot::new([0.0, 0.0, 0.42, 1.0], 190.0, 2),
-            Spot::new([0.0, 0.0, 1.0, 0.57], 176.0, 1),
-        );
+        let all = Zone::of(Form::Grid, (0..=banks).map(NodeId))
+            .on_laptop(Spot::on_stage().x(0.0..=0.42).y(0.0..=1.0).box_width_px(190.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.57).box_width_px(176.0).box_rows(1));
         return vec![all, log([0.56, 0.0, 1.0, 1.0])];
     }
     let line = |nodes: &[u16], wide, tall| {
-        Zone::new(Form::Line, nodes.iter().copied().map(NodeId), wide, Spot::new(tall, 176.0, 2))
+        Zone::of(Form::Line, nodes.iter().copied().map(NodeId)).on_laptop(wide).on_phone(Spot::new(tall, 176.0, 2))
     };
     let large = |corners| Spot::new(corners, 226.0, 2).large();
     vec![
@@ -34,7 +35,7 @@ pub fn zones(banks: u16) -> Vec<Zone> {
             _ => line(&[0, 2], large([0.0, 0.9, 1.0, 0.9]), [0.0, 0.0, 1.0, 0.0]),
         },
         line(&[1], large([0.5, 0.0, 0.5, 0.0]), [0.0, 0.54, 0.0, 0.54]),
-        line(&[banks], Spot::new([0.5, 0.53, 0.5, 0.53], 192.0, 1), [1.0, 0.54, 1.0, 0.54]),
+        line(&[banks], Spot::on_stage().x(0.5).y(0.53).box_width_px(192.0).box_rows(1), [1.0, 0.54, 1.0, 0.54]),
         log([0.27, 0.625, 0.73, 1.0]),
     ]
 }
@@ -51,7 +52,7 @@ pub fn facts(world: &World<Clocks>, id: NodeId, lang: Lang, facts: &mut NodeFact
 }
 
 fn variables(world: &World<Clocks>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
-    let (disk, kept) = (&world.slots()[id.index()].disk, |en, zh, value: String| row(lang.pick(en, zh), value, true));
+    let (disk, kept) = (&world.slots()[id.index()].disk, |en, zh, value: String| disk_row(lang.pick(en, zh), value));
     let mut rows = vec![kept("log entries", "日志条目数", disk.log.len().to_string())];
     if id == world.protocol().collector() {
         rows.push(kept("sorted by", "排序依据", sorted_by(disk.order, lang).to_owned()));

@@ -6,7 +6,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Align, Area, Bar, Mark, Point, Subject, Tint};
 use kit::session::{Backdrop, NodeView};
-use kit::{number, strung};
+use kit::{disk_row, number, strung};
 
 /// How many lines the stage shows: the last entries that came.
 pub const SHOWN: usize = 7;
@@ -222,7 +222,7 @@ fn view(disk: &Disk, all: &[(&Entry, Standing)], backup: Option<String>, lang: L
         let parts = [stamp(entry, disk.order, place), time_of_day(entry.clock_us), event(entry, lang)];
         let parts = parts.into_iter().chain(remark);
         let value = strung(parts.filter(|part| !part.is_empty()), " · ");
-        kit::row(name, value, true)
+        disk_row(name, value)
     });
     NodeView {
         name: lang.pick("collected log", "汇总的日志").to_owned(),

@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 /// What nodes send.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub enum Message {
     /// To a worker: make an attempt at a task.
     Run {
-        /// The task.
         task: Task,
         /// The attempt's number.
         number: u32,
@@ -19,7 +19,6 @@ pub enum Message {
     },
     /// The attempt has succeeded.
     Done {
-        /// The task.
         task: Task,
         /// The attempt's number.
         number: u32,
@@ -41,33 +40,23 @@ pub enum Message {
         outputs: Vec<(u8, u32)>,
     },
     /// To a worker: send a reduce its share of a map's output.
-    Fetch {
-        /// The map.
-        map: u8,
-        /// The reduce.
-        reduce: u8,
-    },
+    Fetch { map: u8, reduce: u8 },
     /// That share.
     Counts {
-        /// The map.
         map: u8,
-        /// The reduce.
         reduce: u8,
         /// How often the map saw each of that reduce's words.
         counts: Counts,
     },
     /// To the file store: put a line into an attempt's temporary file.
     Write {
-        /// The reduce.
         reduce: u8,
         /// The attempt's number.
         number: u32,
-        /// The line.
         line: Line,
     },
     /// Make that file the final one.
     Rename {
-        /// The reduce.
         reduce: u8,
         /// The attempt's number.
         number: u32,

@@ -17,12 +17,11 @@ pub enum Task {
 /// One execution of a task.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Attempt {
-    /// The task.
     pub task: Task,
     /// Its number among all attempts of the job.
     pub number: u32,
-    /// Its worker.
     pub worker: NodeId,
 }
 
@@ -118,8 +117,8 @@ impl Job {
 /// What a map leaves on its worker's disk.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Output {
-    /// The map.
     pub map: u8,
     /// The attempt's number.
     pub number: u32,
@@ -140,12 +139,11 @@ pub struct Line {
 /// A file in the store.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct File {
-    /// The reduce.
     pub reduce: u8,
     /// The attempt that began it.
     pub number: u32,
-    /// Its lines.
     pub lines: Vec<Line>,
     /// Whether that attempt has asked for its rename.
     pub is_renamed: bool,

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, World};
 use kit::scene::decimal;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{everybody_runs, given, on_note, question, told, track};
+use kit::{Question, everybody_runs, given, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "straggler",
@@ -23,11 +23,11 @@ const CARDS: &[Card] = &[
     Card::new("slowest", everybody_runs).pins(|seen| vec![seen.fact(COORDINATOR, "maps"), seen.node(W3)]),
     Card::new("lags", |world, _| maps_done(world) >= 2)
         .act(slow_and_start)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.facts(&[W1, W2], "outputs"), seen.fact(W3, "task"), seen.message(|it| it.from == W3)]),
     Card::new("backup", on_note!(Note::BackedUp(..)))
         .pins(|seen| vec![order(seen, Task::Map(2)), seen.fact(W3, "task")]),
-    Card::new("wins", |world, _| maps_done(world) == 3).skimmed().pins(|seen| {
+    Card::new("wins", |world, _| maps_done(world) == 3).fast_forward().pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Done { .. })),
             seen.fact(COORDINATOR, "maps"),
@@ -35,12 +35,13 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("again", on_note!(Note::BackedUp(Task::Reduce(_), _)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(W3, "detail"), order(seen, Task::Reduce(1))]),
     Card::new("early", |world, _| has_ended(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(STORE, "file-2"), seen.node(W3)])
-        .replay(given!["backups" = "off"], Micros::from_s(16), duration),
+        .offer_replay(given!["backups" = "off"], duration)
+        .compare_outcomes_after(Micros::from_s(16)),
 ];
 
 fn slow_and_start(world: &World<MapReduce>) -> Option<Input> {
@@ -67,8 +68,18 @@ const WINNERS: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     vec![
-        question("winner", on_note!(Note::BackedUp(Task::Map(2), _)), |_| WINNERS.to_vec(), winner, 15, 2),
-        question("duration", |world, _| maps_done(world) == 3, |_| DURATIONS.to_vec(), length, 10, 2),
+        Question::<MapReduce>::new("winner")
+            .asked_when(on_note!(Note::BackedUp(Task::Map(2), _)))
+            .options(|_| WINNERS.to_vec())
+            .answer(winner)
+            .within(Micros::from_s(15))
+            .otherwise(2),
+        Question::<MapReduce>::new("duration")
+            .asked_when(|world, _| maps_done(world) == 3)
+            .options(|_| DURATIONS.to_vec())
+            .answer(length)
+            .within(Micros::from_s(10))
+            .otherwise(2),
     ]
 }
 

@@ -7,7 +7,7 @@ use crate::protocol::{COORDINATOR, MapReduce, Message, Note, STORE, Task};
 use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeFault, Power, World};
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, on_note, question, track};
+use kit::{Question, everybody_runs, given, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "twice",
@@ -20,7 +20,7 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("silence", everybody_runs).pins(|seen| vec![seen.node(COORDINATOR), seen.node(STORE)]),
-    Card::new("writing", on_note!(Note::Wrote(Task::Reduce(1), _))).act(start).skimmed().pins(|seen| {
+    Card::new("writing", on_note!(Note::Wrote(Task::Reduce(1), _))).act(start).fast_forward().pins(|seen| {
         vec![
             seen.fact(W3, "task"),
             seen.carrying(|it| matches!(it, Message::Write { reduce: 1, .. })),
@@ -29,18 +29,19 @@ const CARDS: &[Card] = &[
     }),
     Card::new("paused", on_note!(Note::Failed(W3)))
         .act(|world| (!is_paused(world)).then(|| Input::node(W3, NodeFault::Pause)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(W3), seen.fact(COORDINATOR, "maps")]),
     Card::new("second", on_note!(Note::Repeated(Task::Reduce(1), _)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(COORDINATOR, "words"), order(seen, Task::Reduce(1)), seen.fact(W3, "task")]),
     Card::new("renamed", |world, _| has_ended(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![rename(seen), seen.fact(STORE, "file-2"), seen.fact(STORE, "temporary")]),
     Card::new("replaced", on_note!(Note::Republished(_)))
         .act(resume)
         .pins(|seen| vec![seen.node(W3), rename(seen), seen.fact(STORE, "file-2")])
-        .replay(given!["variant" = "direct-write"], Micros::from_ms(100), second_file),
+        .offer_replay(given!["variant" = "direct-write"], second_file)
+        .compare_outcomes_after(Micros::from_ms(100)),
 ];
 
 fn is_paused(world: &World<MapReduce>) -> bool {
@@ -64,22 +65,18 @@ const LINES: &[Text] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     vec![
-        question(
-            "counter",
-            on_note!(Note::Undone(..)),
-            |_| COUNTS.to_vec(),
-            |world, _| Some(usize::from(job(world).filter(|_| has_ended(world))?.words > 8)),
-            8,
-            2,
-        ),
-        question(
-            "lines",
-            |world, _| has_ended(world) && !is_paused(world) && is_reducing(world),
-            |_| LINES.to_vec(),
-            line_count,
-            3,
-            2,
-        ),
+        Question::<MapReduce>::new("counter")
+            .asked_when(on_note!(Note::Undone(..)))
+            .options(|_| COUNTS.to_vec())
+            .answer(|world, _| Some(usize::from(job(world).filter(|_| has_ended(world))?.words > 8)))
+            .within(Micros::from_s(8))
+            .otherwise(2),
+        Question::<MapReduce>::new("lines")
+            .asked_when(|world, _| has_ended(world) && !is_paused(world) && is_reducing(world))
+            .options(|_| LINES.to_vec())
+            .answer(line_count)
+            .within(Micros::from_s(3))
+            .otherwise(2),
     ]
 }
 

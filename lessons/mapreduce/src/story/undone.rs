@@ -10,7 +10,9 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId,
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{crash, crashed, everybody_runs, given, is_down, no_or_yes, noted, on_note, phrases, question, track};
+use kit::{
+    NO, Question, YES, crash, crashed, everybody_runs, given, is_down, no_or_yes, noted, on_note, phrases, track,
+};
 
 pub const SCRIPT: Script = Script::new(
     "undone",
@@ -29,7 +31,7 @@ const CARDS: &[Card] = &[
     })
     .act(start)
     .pins(|seen| vec![seen.facts(&workers(seen), "task"), seen.fact(W2, "detail")]),
-    Card::new("mapped", |world, _| maps_done(world) == 3).skimmed().pins(|seen| {
+    Card::new("mapped", |world, _| maps_done(world) == 3).fast_forward().pins(|seen| {
         let orders = seen.all_carrying(|it| matches!(it, Message::Run { task: Task::Reduce(_), .. }));
         vec![seen.facts(&workers(seen), "counts"), seen.fact(COORDINATOR, "maps"), orders]
     }),
@@ -41,15 +43,16 @@ const CARDS: &[Card] = &[
     Card::new("undone", on_note!(Note::Undone(..)))
         .pins(|seen| vec![seen.node(W1), seen.fact(COORDINATOR, "maps"), order(seen, Task::Map(0))]),
     Card::new("refetched", |world, _| worker(world, W3).is_some_and(|it| it.reduce.is_some() && it.has_fetched_all()))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let counts = seen.message(|it| it.to == W3 && matches!(it.payload, Message::Counts { .. }));
             vec![seen.facts(&[W2, W1], "counts"), counts, seen.fact(COORDINATOR, "words")]
         }),
     Card::new("files", |world, _| has_ended(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(STORE, "file-1"), seen.fact(STORE, "file-2"), seen.fact(COORDINATOR, "reduces")])
-        .replay(given!["variant" = "keeps-lost-output"], Micros::from_s(1), progress),
+        .offer_replay(given!["variant" = "keeps-lost-output"], progress)
+        .compare_outcomes_after(Micros::from_s(1)),
     Card::new("safe", |world, _| is_down(world, last_worker(world)))
         .act(|world| crash(world, last_worker(world)))
         .pins(|seen| vec![seen.node(last_worker(seen.world)), seen.fact(STORE, "file-2")]),
@@ -74,22 +77,18 @@ fn progress(world: &World<MapReduce>, lang: Lang) -> String {
 
 fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     vec![
-        question(
-            "falls",
-            has_lost_a_holder,
-            no_or_yes,
-            |_, step| noted(step, |_, it| matches!(it, Note::Undone(..))).then_some(1),
-            3,
-            0,
-        ),
-        question(
-            "after",
-            |world, step| has_ended(world) && crashed(step),
-            no_or_yes,
-            |_, step| noted(step, |_, it| matches!(it, Note::Repeated(..))).then_some(1),
-            3,
-            0,
-        ),
+        Question::<MapReduce>::new("falls")
+            .asked_when(has_lost_a_holder)
+            .options(no_or_yes)
+            .answer(|_, step| noted(step, |_, it| matches!(it, Note::Undone(..))).then_some(YES))
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<MapReduce>::new("after")
+            .asked_when(|world, step| has_ended(world) && crashed(step))
+            .options(no_or_yes)
+            .answer(|_, step| noted(step, |_, it| matches!(it, Note::Repeated(..))).then_some(YES))
+            .within(Micros::from_s(3))
+            .otherwise(NO),
     ]
 }
 

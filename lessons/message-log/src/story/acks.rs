@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Lesson, Params, Prediction};
-use kit::{ask, given, no_or_yes, phrases, question, told, track};
+use kit::{NO, Question, ask, given, no_or_yes, phrases, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "acks",
@@ -56,7 +56,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(B1), cells(seen, &[B1], 2), producer_fact(seen, "waiting")]),
     Card::new("elected", |world, _| leads(world, B2))
         .only_if(has_three_brokers)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![controller_fact(seen, "epoch"), cells(seen, &[B2, B3], 1), seen.node(B1)]),
     Card::new("repeated", |world, _| disk(world, B2).log.len() >= 2)
         .only_if(has_three_brokers)
@@ -65,7 +65,8 @@ const CARDS: &[Card] = &[
     Card::new("kept", |world, _| is_confirmed(world, 2) && view(world).in_sync.has(B1))
         .only_if(has_three_brokers)
         .pins(|seen| vec![cells(seen, &[B1], 2), ack(seen)])
-        .replay(given!["variant" = "acks-one"], Micros::from_ms(500), producers_tally),
+        .offer_replay(given!["variant" = "acks-one"], producers_tally)
+        .compare_outcomes_after(Micros::from_ms(500)),
 ];
 
 /// This story is told in runs of any settings, and most of its cards name B2 and B3.
@@ -90,8 +91,18 @@ const COPIES: &[Text] = &[
 fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
     let is_stranded = |world: &World, step: Step| appends(step) && cut_off(world).is_none();
     vec![
-        question("copies", |_, step| appends(step), |_| COPIES.to_vec(), copies_at_confirmation, 3, 3),
-        question("stranded", is_stranded, no_or_yes, yes_if_confirmed, 3, 0),
+        Question::<MessageLog>::new("copies")
+            .asked_when(|_, step| appends(step))
+            .options(|_| COPIES.to_vec())
+            .answer(copies_at_confirmation)
+            .within(Micros::from_s(3))
+            .otherwise(3),
+        Question::<MessageLog>::new("stranded")
+            .asked_when(is_stranded)
+            .options(no_or_yes)
+            .answer(yes_if_confirmed)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
     ]
 }
 

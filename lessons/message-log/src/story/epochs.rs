@@ -9,7 +9,7 @@ use crate::cluster::{B1, B2, B3, Step, World, copies, is_kept, view};
 use crate::protocol::{Message, MessageLog, Node, Note};
 use engine::sim::{Input, Micros};
 use kit::session::{Params, Prediction};
-use kit::{crash, given, is_down, no_or_yes, noted, on_note, question, restarted, track};
+use kit::{NO, Question, crash, given, is_down, no_or_yes, noted, on_note, restarted, track};
 
 pub const SCRIPT: Script = Script::new(
     "epochs",
@@ -35,14 +35,15 @@ const CARDS: &[Card] = &[
         .act(|world| crash(world, B1).or_else(|| heal(world)).or_else(|| restart(world, B2)))
         .pins(|seen| vec![seen.node(B1), cells(seen, &[B2], 1)]),
     Card::new("new-epoch", |world, _| is_confirmed(world, 2))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![cells(seen, &[B2], 1), cells(seen, &[B2, B3], 2)]),
     Card::new("diverged", on_note!(Note::Truncated { .. })).act(|world| restart(world, B1)).pins(|seen| {
         vec![seen.node(B1), seen.carrying(|it| matches!(it, Message::Diverged { .. })), cells(seen, &[B1], 2)]
     }),
     Card::new("repaired", |world, _| view(world).in_sync.has(B1))
         .pins(|seen| vec![cells(seen, &[B1], 2), cells(seen, &[B2, B1, B3], 1)])
-        .replay(given!["variant" = "cut-to-watermark"], Micros::from_ms(500), producers_tally),
+        .offer_replay(given!["variant" = "cut-to-watermark"], producers_tally)
+        .compare_outcomes_after(Micros::from_ms(500)),
 ];
 
 fn is_b2_back(world: &World, step: Step) -> bool {
@@ -55,7 +56,17 @@ fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
     let cuts =
         |_: &World, step: Step| noted(step, |id, it| id == B1 && matches!(it, Note::Truncated { .. })).then_some(1);
     vec![
-        question("survives", is_b2_back, no_or_yes, survives, 3, 0),
-        question("same-record", is_b1_back, no_or_yes, cuts, 3, 0),
+        Question::<MessageLog>::new("survives")
+            .asked_when(is_b2_back)
+            .options(no_or_yes)
+            .answer(survives)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<MessageLog>::new("same-record")
+            .asked_when(is_b1_back)
+            .options(no_or_yes)
+            .answer(cuts)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
     ]
 }

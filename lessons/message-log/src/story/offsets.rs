@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{crash, crashed, given, is_awake, is_down, no_or_yes, noted, on_note, question, track};
+use kit::{NO, Question, crash, crashed, given, is_awake, is_down, no_or_yes, noted, on_note, track};
 
 /// The nodes of a run with one broker.
 const DB: NodeId = NodeId(2);
@@ -36,7 +36,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![apply(seen), seen.fact(DB, "offset"), controller_fact(seen, "offset")]),
     Card::new("takeover", |world, _| matches!(world.node(C2), Some(Node::Consumer(it)) if it.view.reader == Some(C2)))
         .act(|world| crash(world, C1))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(C1), seen.fact(C2, "generation"), controller_fact(seen, "offset")]),
     Card::new("recognised", |_, step| reaches_database(step))
         .pins(|seen| vec![seen.between(B1, C2), apply(seen), seen.fact(DB, "offset")]),
@@ -47,12 +47,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(C1), seen.between(B1, C2)]),
     Card::new("replaced", |world, _| view(world).committed > 1)
         .act(|world| pause(world, C2))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(C2), seen.fact(C1, "generation"), seen.fact(DB, "applied")]),
     Card::new("zombie", |_, step| reaches_database(step))
         .act(|world| resume(world, C2))
         .pins(|seen| vec![apply(seen), controller_fact(seen, "reader"), seen.fact(DB, "offset")])
-        .replay(given!["variant" = "no-offset-check"], Micros::from_ms(100), effects),
+        .offer_replay(given!["variant" = "no-offset-check"], effects)
+        .compare_outcomes_after(Micros::from_ms(100)),
 ];
 
 fn apply(seen: &Seen) -> Option<Subject> {
@@ -74,7 +75,17 @@ fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
         |world: &World, step: Step| crashed(step) && is_down(world, C1) && database(world).applied == [1];
     let is_c2_back = |world: &World, _: Step| view(world).generation > 2 && is_awake(world, C2);
     vec![
-        question("again", has_c1_crashed, no_or_yes, hears_c2, 3, 0),
-        question("woken", is_c2_back, no_or_yes, hears_c2, 3, 0),
+        Question::<MessageLog>::new("again")
+            .asked_when(has_c1_crashed)
+            .options(no_or_yes)
+            .answer(hears_c2)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<MessageLog>::new("woken")
+            .asked_when(is_c2_back)
+            .options(no_or_yes)
+            .answer(hears_c2)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
     ]
 }

@@ -5,7 +5,7 @@ use engine::i18n::Text;
 use engine::sim::{Latency, Micros, Random};
 use kit::param;
 use kit::scene::Tint;
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep;
 
@@ -59,8 +59,8 @@ pub const STRIKES: Experiment = Experiment {
     points: |_| vec![5.0, 7.0, 10.0, 15.0, 20.0, 30.0, 50.0, 70.0, 100.0],
     series: |_| {
         vec![
-            sweep::line(Text::new("three in a row", "连续三次"), 5),
-            sweep::line(Text::new("three of the last twenty", "最近二十次中有三次"), 3),
+            Series { label: Text::new("three in a row", "连续三次"), tint: Tint(5) },
+            Series { label: Text::new("three of the last twenty", "最近二十次中有三次"), tint: Tint(3) },
         ]
     },
     trial: probes,
@@ -71,10 +71,12 @@ pub const STRIKES: Experiment = Experiment {
 
 #[rustfmt::skip]
 static PARAMS: [Param; 2] = [
-    param!("noise", 1..=5 "%", 1, "Noise, σ", "噪声 σ",
-        "The standard deviation of one sample.", "单个样本的标准差。"),
-    param!("ahead", 10..=1_000, 240, "Horizon, H", "预测距离 H",
-        "How many sampling intervals the line is extended by.", "直线向前延伸多少个采样间隔。"),
+    param!("noise", 1..=5 "%", default: 1,
+        label: ("Noise, σ", "噪声 σ"),
+        help: ("The standard deviation of one sample.", "单个样本的标准差。")),
+    param!("ahead", 10..=1_000, default: 240,
+        label: ("Horizon, H", "预测距离 H"),
+        help: ("How many sampling intervals the line is extended by.", "直线向前延伸多少个采样间隔。")),
 ];
 
 /// The true usage of the disk, which never changes.
@@ -121,7 +123,7 @@ pub const TREND: Experiment = Experiment {
     y: sweep::axis(Text::new("Share of false alarms", "误报的比例"), ""),
     params: &PARAMS,
     points: |_| vec![2.0, 3.0, 5.0, 7.0, 10.0, 13.0, 16.0, 20.0, 25.0],
-    series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: false_alarm,
     summary: Summary::Share,
     theory: &TREND_THEORY,

@@ -19,8 +19,9 @@ const ASK_EVERY: Micros = Micros::from_ms(1);
 pub static PARAMS: [Param; 3] = [
     sweep::FINE,
     EAGER,
-    param!("real", flag, 0, "Real units", "实际单位",
-        "The window is a full hour, and the promise is 99.9 %.", "窗口为整整一小时，承诺的成功率为 99.9%。"),
+    param!("real", flag, default: 0,
+        label: ("Real units", "实际单位"),
+        help: ("The window is a full hour, and the promise is 99.9 %.", "窗口为整整一小时，承诺的成功率为 99.9%。")),
 ];
 
 /// Whether the experiment uses real units.

@@ -6,12 +6,10 @@ use serde::{Deserialize, Serialize};
 
 /// A reason to look at the service.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Alert {
     /// A node does not answer the monitor.
-    Silent {
-        /// The node.
-        node: NodeId,
-    },
+    Silent { node: NodeId },
     /// Too many requests of users fail.
     Errors,
     /// Requests fail fast enough to exhaust a month's budget in two days.
@@ -96,17 +94,12 @@ pub enum Never {}
 
 /// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// An alert begins to fire.
-    Fires {
-        /// The alert.
-        alert: Alert,
-    },
+    Fires { alert: Alert },
     /// An alert has ended.
-    Resolved {
-        /// The alert.
-        alert: Alert,
-    },
+    Resolved { alert: Alert },
     /// The operator is woken.
     Woken {
         /// By this urgent alert.

@@ -11,8 +11,8 @@ pub const WINDOW: Micros = Micros::from_s(2);
 
 /// An alert that fires while the share of failures exceeds a limit in both of its windows.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Rule {
-    /// The alert.
     pub alert: Alert,
     /// How many requests in a million may fail.
     pub limit_ppm: u64,

@@ -7,7 +7,7 @@ use crate::protocol::{Alert, Monitoring, Note, Rule};
 use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeFault, Record, World};
 use kit::session::{Params, Prediction};
-use kit::{given, inputs, question, told, track};
+use kit::{Question, given, inputs, told, track};
 
 pub const SCRIPT: Script =
     Script::new("budget", track!("An error budget", "错误预算", ["mode" = "budget"]), CARDS, questions);
@@ -19,26 +19,26 @@ const CARDS: &[Card] = &[
     .pins(|seen| vec![at_users(seen, "promise"), at_users(seen, "budget"), at_monitor(seen, "long")]),
     Card::new("outage", |world, _| is_out(world))
         .act(cut_off_users)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![at_users(seen, "failing"), at_users(seen, "burn")]),
     Card::new("fast", |world, _| knows(world, Alert::FastBurn))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![at_monitor(seen, "long"), on_duty(seen)]),
-    Card::new("repaired", |world, _| is_served(world)).act(heal).skimmed().pins(|seen| {
+    Card::new("repaired", |world, _| is_served(world)).act(heal).fast_forward().pins(|seen| {
         let monitoring = seen.world.protocol();
         let servers: Vec<_> = monitoring.server_ids().collect();
         vec![seen.links(&[monitoring.users()], &servers), at_monitor(seen, "short"), at_monitor(seen, "long")]
     }),
     Card::new("reset", |world, _| is_all_well(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![at_monitor(seen, "short"), at_monitor(seen, "long"), on_duty(seen)])
-        .replay(given!["variant" = "one-window"], Micros::ZERO, known_alert),
+        .offer_replay(given!["variant" = "one-window"], known_alert),
     Card::new("leak", |world, _| is_leaking(world))
         .act(leak)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(S1, "work"), at_users(seen, "burn"), at_monitor(seen, "long")]),
     Card::new("slow", |world, _| knows(world, Alert::SlowBurn))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![at_monitor(seen, "long"), at_monitor(seen, "longest"), on_duty(seen)]),
 ];
 
@@ -85,40 +85,38 @@ fn is_leaking(world: &World<Monitoring>) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
-        question(
-            "how-soon",
-            |_, records| inputs(records).any(|input| matches!(input, Input::Partition(_))),
-            |_| {
+        Question::<Monitoring>::new("how-soon")
+            .asked_when(|_, records| inputs(records).any(|input| matches!(input, Input::Partition(_))))
+            .options(|_| {
                 vec![
                     Text::new("at once", "立刻"),
                     Text::new("after one to four seconds", "一到四秒之后"),
                     Text::new("after an hour, which is 12 seconds here", "一小时之后，在这里是 12 秒"),
                 ]
-            },
-            how_soon,
-            15,
-            2,
-        ),
-        question::<Monitoring>(
-            "which-alert",
-            |_, records| inputs(records).any(|input| matches!(input, Input::Node(_, NodeFault::Lie(lie)) if lie.0 > 0)),
-            |_| {
+            })
+            .answer(how_soon)
+            .within(Micros::from_s(15))
+            .otherwise(2),
+        Question::<Monitoring>::new("which-alert")
+            .asked_when(|_, records| {
+                inputs(records).any(|input| matches!(input, Input::Node(_, NodeFault::Lie(lie)) if lie.0 > 0))
+            })
+            .options(|_| {
                 vec![
                     Text::new("none within a minute", "一分钟内没有告警"),
                     Text::new("the fast one", "快速告警"),
                     Text::new("the slow one", "慢速告警"),
                 ]
-            },
-            |_, records| {
+            })
+            .answer(|_, records| {
                 told(records, |_, note| match note {
                     Note::Fires { alert: Alert::FastBurn } => Some(1),
                     Note::Fires { alert: Alert::SlowBurn } => Some(2),
                     _ => None,
                 })
-            },
-            60,
-            0,
-        ),
+            })
+            .within(Micros::from_s(60))
+            .otherwise(0),
     ]
 }
 

@@ -9,7 +9,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, given, inputs, question, told, track};
+use kit::{Question, ask, given, inputs, told, track};
 
 pub const SCRIPT: Script =
     Script::new("disks", track!("Disks that fill up", "渐渐写满的磁盘", ["mode" = "disk"]), CARDS, questions);
@@ -22,26 +22,26 @@ const CARDS: &[Card] = &[
         vec![
             seen.message(|it| it.to == S1 && matches!(it.payload, Message::Request { .. })),
             seen.message(|it| it.from == S1 && matches!(it.payload, Message::Sample { .. })),
-            seen.at_end(trend::present(seen.world)),
+            seen.once_card_reached(trend::present(seen.world)),
         ]
     }),
-    Card::new("trend", |world, _| has_trend(world))
-        .skimmed()
-        .pins(|seen| vec![seen.at_end(trend::present(seen.world)), seen.at_end(trend::crossing(seen.world))]),
-    Card::new("warned", |world, _| knows(world, Alert::FullSoon { node: S1 }))
-        .skimmed()
-        .pins(|seen| vec![seen.at_end(trend::crossing(seen.world)), on_duty(seen), servers(seen)])
-        .replay(given!["warning" = "nearly"], Micros::ZERO, known_alert),
-    Card::new("full", |world, _| is_full(world, S1) && has_failed(world))
-        .skimmed()
-        .pins(|seen| vec![servers(seen), at_users(seen, "answers"), on_duty(seen)]),
-    Card::new("cleaned", |world, _| !is_full(world, S1) && !has_failed(world)).act(clean_up).skimmed().pins(|seen| {
-        vec![seen.carrying(|it| matches!(it, Message::CleanUp)), servers(seen), at_users(seen, "answers")]
+    Card::new("trend", |world, _| has_trend(world)).fast_forward().pins(|seen| {
+        vec![seen.once_card_reached(trend::present(seen.world)), seen.once_card_reached(trend::crossing(seen.world))]
     }),
+    Card::new("warned", |world, _| knows(world, Alert::FullSoon { node: S1 }))
+        .fast_forward()
+        .pins(|seen| vec![seen.once_card_reached(trend::crossing(seen.world)), on_duty(seen), servers(seen)])
+        .offer_replay(given!["warning" = "nearly"], known_alert),
+    Card::new("full", |world, _| is_full(world, S1) && has_failed(world))
+        .fast_forward()
+        .pins(|seen| vec![servers(seen), at_users(seen, "answers"), on_duty(seen)]),
+    Card::new("cleaned", |world, _| !is_full(world, S1) && !has_failed(world)).act(clean_up).fast_forward().pins(
+        |seen| vec![seen.carrying(|it| matches!(it, Message::CleanUp)), servers(seen), at_users(seen, "answers")],
+    ),
 ];
 
 fn servers(seen: &Seen<'_, Monitoring>) -> Option<Subject> {
-    seen.at_end(Subject::Nodes(seen.world.protocol().server_ids().collect()))
+    seen.once_card_reached(Subject::Nodes(seen.world.protocol().server_ids().collect()))
 }
 
 /// Whether the monitor has enough samples of S1 for a line.
@@ -62,30 +62,26 @@ fn clean_up(world: &World<Monitoring>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
-        question(
-            "when-full",
-            |world, _| has_trend(world),
-            |_| {
+        Question::<Monitoring>::new("when-full")
+            .asked_when(|world, _| has_trend(world))
+            .options(|_| {
                 vec![
                     Text::new("within ten seconds", "十秒之内"),
                     Text::new("in ten to thirty seconds", "十到三十秒之后"),
                     Text::new("later", "更晚"),
                 ]
-            },
-            when_full,
-            40,
-            2,
-        ),
-        question::<Monitoring>(
-            "next-warning",
-            |_, records| inputs(records).any(|input| matches!(input, Input::Request(..))),
-            |_| vec![Text::new("within ten seconds", "十秒之内"), Text::new("later", "更晚")],
-            |_, records| {
+            })
+            .answer(when_full)
+            .within(Micros::from_s(40))
+            .otherwise(2),
+        Question::<Monitoring>::new("next-warning")
+            .asked_when(|_, records| inputs(records).any(|input| matches!(input, Input::Request(..))))
+            .options(|_| vec![Text::new("within ten seconds", "十秒之内"), Text::new("later", "更晚")])
+            .answer(|_, records| {
                 told(records, |_, note| matches!(note, Note::Fires { alert: Alert::FullSoon { .. } }).then_some(0))
-            },
-            10,
-            1,
-        ),
+            })
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

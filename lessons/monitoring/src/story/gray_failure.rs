@@ -10,7 +10,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, given, inputs, is_down, noted, question, sent, told, track};
+use kit::{Question, crash, given, inputs, is_down, noted, sent, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "gray-failure",
@@ -27,10 +27,10 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![scrapes(seen), seen.carrying(is_sample), at_monitor(seen, "health")]),
     Card::new("gray", |world, _| is_gray(world))
         .act(cut_users)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![cut(seen, lost_server(seen.world)), at_users(seen, "answers"), at_monitor(seen, "health")]),
     Card::new("woken", |world, _| is_woken(world))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
                 at_monitor(seen, "failures"),
@@ -38,24 +38,24 @@ const CARDS: &[Card] = &[
                 on_duty(seen),
             ]
         })
-        .replay(given!["variant" = "servers-only"], Micros::ZERO, known_alert),
+        .offer_replay(given!["variant" = "servers-only"], known_alert),
     Card::new("blind", |world, _| is_blind(world))
         .act(blind)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![cut(seen, seen.world.protocol().monitor()), at_monitor(seen, "failures"), on_duty(seen)]),
     Card::new("clear", |world, _| is_all_well(world))
         .act(heal)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![at_users(seen, "answers"), at_monitor(seen, "failures"), on_duty(seen)]),
     Card::new("crash", |world, _| is_down(world, S1) && knows(world, Alert::Silent { node: S1 }) && is_woken(world))
         .act(|world| crash(world, S1))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(S1), at_users(seen, "answers"), on_duty(seen)]),
     Card::new("restart", |_, records| {
         noted(records, |_, note| *note == Note::Resolved { alert: Alert::Silent { node: S1 } })
     })
     .act(restart)
-    .skimmed()
+    .fast_forward()
     .pins(|seen| vec![seen.fact(S1, "work"), at_monitor(seen, "restart")]),
 ];
 
@@ -76,7 +76,7 @@ fn scrapes(seen: &Seen<'_, Monitoring>) -> Option<Subject> {
 
 /// A cut link of the users. A lost message would cover its marks.
 fn cut(seen: &Seen<'_, Monitoring>, other: NodeId) -> Option<Subject> {
-    seen.at_end(Subject::Link(seen.world.protocol().users(), other))
+    seen.once_card_reached(Subject::Link(seen.world.protocol().users(), other))
 }
 
 /// The server that users lose sight of: the second, where there are two.
@@ -116,39 +116,35 @@ fn restart(world: &World<Monitoring>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
-        question(
-            "who-notices",
-            |world, records| {
+        Question::<Monitoring>::new("who-notices")
+            .asked_when(|world, records| {
                 let entry = world.protocol().users();
                 inputs(records).any(|input| matches!(input, Input::Cut(from, _) if *from == entry))
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("none within five seconds", "五秒内没有告警"),
                     Text::new("one about the server", "关于服务器的告警"),
                     Text::new("one about the users", "关于用户的告警"),
                 ]
-            },
-            first_alert,
-            5,
-            0,
-        ),
-        question(
-            "no-data",
-            |world, records| {
+            })
+            .answer(first_alert)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Monitoring>::new("no-data")
+            .asked_when(|world, records| {
                 let (entry, watcher) = (world.protocol().users(), world.protocol().monitor());
                 is_alarmed(world) && inputs(records).any(|input| *input == Input::Cut(watcher, entry))
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("It ends.", "它会解除。"),
                     Text::new("It goes on, and another one comes.", "它会持续，并且又来一个告警。"),
                 ]
-            },
-            what_becomes,
-            5,
-            1,
-        ),
+            })
+            .answer(what_becomes)
+            .within(Micros::from_s(5))
+            .otherwise(1),
     ]
 }
 

@@ -16,27 +16,27 @@ const ANSWERS_MAX: usize = 4;
 
 /// The users and the monitor each have their own way to the servers. A trend takes half of the stage.
 pub fn zones(monitoring: &Monitoring, lang: Lang) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::new([x, y, x, y], width, rows);
-    let one = |id, wide, tall| Zone::new(Form::Line, [id], wide, tall);
+    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
     let (users, monitor, operator) = (monitoring.users(), monitoring.monitor(), monitoring.operator());
     let right = if monitoring.disks.is_some() { 0.33 } else { 0.56 };
-    let servers = |wide, tall| Zone::new(Form::Line, monitoring.server_ids(), wide, tall);
+    let servers = |wide, tall| Zone::of(Form::Line, monitoring.server_ids()).on_laptop(wide).on_phone(tall);
     let servers = match monitoring.servers {
         0..=3 => servers(
-            Spot::new([0.0, 1.0, right, 1.0], 70.0 + 200.0 * right, 1),
-            Spot::new([0.0, 1.0, 1.0, 1.0], 115.0, 1),
+            Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(70.0 + 200.0 * right).box_rows(1),
+            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(1),
         ),
-        _ => servers(Spot::new([0.01, 1.0, right + 0.08, 1.0], 120.0, 1), Spot::new([0.02, 1.0, 0.98, 1.0], 84.0, 0))
-            .captioned(lang.pick("Servers", "服务器")),
+        _ => servers(
+            Spot::on_stage().x(0.01..=right + 0.08).y(1.0).box_width_px(120.0).box_rows(1),
+            Spot::on_stage().x(0.02..=0.98).y(1.0).box_width_px(84.0),
+        )
+        .captioned(lang.pick("Servers", "服务器")),
     };
     if monitoring.disks.is_some() {
         return vec![
-            Zone::new(
-                Form::Backdrop(trend::AREA),
-                [],
-                Spot::dots([0.45, 0.0, 0.99, 1.0]),
-                Spot::dots([0.01, 0.0, 0.99, 0.45]),
-            ),
+            Zone::of(Form::Backdrop(trend::AREA), [])
+                .on_laptop(Spot::on_stage().x(0.45..=0.99).y(0.0..=1.0))
+                .on_phone(Spot::on_stage().x(0.01..=0.99).y(0.0..=0.45)),
             one(users, at(0.0, 0.0, 150.0, 1), at(0.0, 0.58, 110.0, 1)),
             one(monitor, at(0.31, 0.0, 150.0, 1), at(0.455, 0.58, 100.0, 0)),
             one(operator, at(0.0, 0.36, 150.0, 1), at(1.0, 0.58, 130.0, 1)),

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 /// All messages. The names follow "Paxos Made Simple", with those from "The Part-Time Parliament"
 /// in brackets.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// Phase 1a: a prepare request (NextBallot), for every instance from one on.
     Prepare {
@@ -28,18 +29,12 @@ pub enum Message {
     Accept {
         /// The proposer's ballot.
         ballot: Ballot,
-        /// The instance.
         instance: Instance,
         /// The value proposed.
         decree: Decree,
     },
     /// Phase 2b: the acceptor accepted (Voted).
-    Accepted {
-        /// The instance.
-        instance: Instance,
-        /// The vote.
-        vote: Vote,
-    },
+    Accepted { instance: Instance, vote: Vote },
     /// An acceptor that ignores a request explains why, so that the proposer can abandon its ballot
     /// (PMS section 2.2, at the end).
     Reject {
@@ -60,7 +55,6 @@ pub enum Message {
     },
     /// The leader is alive, so others hold back (PMS section 2.4 leaves open how to elect one).
     Heartbeat {
-        /// Its ballot.
         ballot: Ballot,
         /// It knows the chosen decrees up to this instance.
         through: Instance,
@@ -69,7 +63,6 @@ pub enum Message {
     ClientRequest {
         /// The client's number for the request, the same when it is retried.
         sequence: u64,
-        /// The command.
         command: Command,
     },
     /// A client is answered.
@@ -146,17 +139,12 @@ pub enum Answer {
 
 /// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// Phase 1a: a proposer began a ballot.
-    Prepared {
-        /// The ballot.
-        ballot: Ballot,
-    },
+    Prepared { ballot: Ballot },
     /// Phase 1b: an acceptor promised.
-    Promised {
-        /// The ballot.
-        ballot: Ballot,
-    },
+    Promised { ballot: Ballot },
     /// An acceptor ignored a request, because it promised a higher ballot.
     Refused {
         /// The ballot of the request.
@@ -166,26 +154,17 @@ pub enum Note {
     },
     /// A proposer abandons its ballot for a higher one.
     Preempted {
-        /// Its ballot.
         ballot: Ballot,
         /// The higher one.
         by: Ballot,
     },
     /// A proposer waited too long for a quorum, and abandons its ballot.
-    TimedOut {
-        /// Its ballot.
-        ballot: Ballot,
-    },
+    TimedOut { ballot: Ballot },
     /// With a phase-1 quorum for every instance to come, a proposer leads.
-    BecameLeader {
-        /// Its ballot.
-        ballot: Ballot,
-    },
+    BecameLeader { ballot: Ballot },
     /// Phase 2a: a proposer proposes.
     Proposed {
-        /// The instance.
         instance: Instance,
-        /// The ballot.
         ballot: Ballot,
         /// The value.
         decree: Decree,
@@ -194,21 +173,18 @@ pub enum Note {
     },
     /// Phase 2b: an acceptor accepted.
     Accepted {
-        /// The instance.
         instance: Instance,
         /// Ballot and value.
         vote: Vote,
     },
     /// A machine learned a chosen decree.
     Learned {
-        /// The instance.
         instance: Instance,
         /// The value.
         decree: Decree,
     },
     /// It met a request that had been applied before, and did not apply it again.
     DuplicateIgnored {
-        /// The client.
         client: NodeId,
         /// The client's number for the request.
         sequence: u64,

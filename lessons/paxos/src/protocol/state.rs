@@ -31,6 +31,7 @@ impl fmt::Display for Ballot {
 
 /// A value that can be chosen.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Decree {
     /// Leaves the state as it is: fills a gap (PMS section 3).
     NoOp,
@@ -38,19 +39,17 @@ pub enum Decree {
     Value(Value),
     /// A client's command.
     Command {
-        /// The client.
         client: NodeId,
         /// The client's number for it.
         sequence: u64,
-        /// The command.
         command: Command,
     },
 }
 
 /// A proposal that an acceptor accepted: the ballot, and the value.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Vote {
-    /// The ballot.
     pub ballot: Ballot,
     /// The value.
     pub decree: Decree,

@@ -12,7 +12,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, noted, told, track};
+use kit::{Question, ask, everybody_runs, given, noted, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "duel",
@@ -46,7 +46,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("too-late", gives_up).pins(|seen| {
         let promised = Subject::Facts(seen.world.protocol().acceptors().collect(), "promised");
-        vec![seen.at_end(promised), refusal(seen), step_of(seen, loser(seen))]
+        vec![seen.once_card_reached(promised), refusal(seen), step_of(seen, loser(seen))]
     }),
     Card::new("overtaken", gives_up).pins(|seen| vec![prepare_at_a1(seen), refusal(seen), step_of(seen, loser(seen))]),
     Card::new("livelock", gives_up).pins(|seen| vec![refusal(seen), quorum(seen)]),
@@ -56,7 +56,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.message(|it| it.arrived && matches!(it.payload, Message::Accept { .. })), quorum(seen)]),
     Card::new("agree", |_, records| proposed(records) == Some(true))
         .pins(|seen| vec![report(seen).or(quorum(seen)), step_of(seen, proposer(seen))])
-        .replay(given!["backoff_ms" = 0], Micros::from_ms(200), chosen_values),
+        .offer_replay(given!["backoff_ms" = 0], chosen_values)
+        .compare_outcomes_after(Micros::from_ms(200)),
 ];
 
 fn loser(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
@@ -132,31 +133,29 @@ const fn first_ballot(proposer: u16) -> Ballot {
 
 /// Asks what becomes of a proposer's first ballot, as it sends its accept requests.
 fn first_try<const PROPOSER: u16>(id: &'static str) -> Prediction<Paxos> {
-    Prediction {
-        id,
-        when: |_, records| {
+    Question::<Paxos>::new(id)
+        .asked_when(|_, records| {
             noted(records, |_, note| match note {
                 Note::Proposed { ballot, .. } => *ballot == first_ballot(PROPOSER),
                 _ => false,
             })
-        },
-        options: |_| {
+        })
+        .options(|_| {
             vec![
                 Text::new("yes, a majority accepts", "会，多数接受者会接受"),
                 Text::new("no, it has to give the ballot up", "不会，它只能放弃这个提案"),
             ]
-        },
-        decided: |world, records| {
+        })
+        .answer(|world, records| {
             let own = first_ballot(PROPOSER);
             told(records, |_, note| match note {
                 Note::Accepted { .. } => (chosen(world)?.ballot == own).then_some(0),
                 Note::Preempted { ballot, .. } => (*ballot == own).then_some(1),
                 _ => None,
             })
-        },
-        horizon: Micros::from_s(1),
-        otherwise: 1,
-    }
+        })
+        .within(Micros::from_s(1))
+        .otherwise(1)
 }
 
 fn playground() -> Playground<Paxos> {

@@ -16,8 +16,8 @@ use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence}
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
 use kit::{
-    arc, ask, crash_role, crashed, everybody_runs, given, is_awake, named, noted, on_note, option_of, reach, register,
-    restart_somebody, restarted, told, track,
+    Question, arc, ask, crash_role, crashed, everybody_runs, given, is_awake, named, noted, on_note, option_of, reach,
+    register, restart_somebody, restarted, told, track,
 };
 
 pub const SCRIPT: Script = Script::new(
@@ -56,11 +56,10 @@ const CARDS: &[Card] = &[
         // Unlike a promise, the quorum's label says which instances the reports are about.
         vec![quorum(seen).or(promise(seen)), fact(leader, "log")]
     }),
-    Card::new("return", restarted).act(restart_somebody::<This>).pins(return_pins).replay(
-        given!["variant" = "promise-forgotten"],
-        Micros::ZERO,
-        forgotten_promise,
-    ),
+    Card::new("return", restarted)
+        .act(restart_somebody::<This>)
+        .pins(return_pins)
+        .offer_replay(given!["variant" = "promise-forgotten"], forgotten_promise),
 ];
 
 fn silence_pins(seen: &Seen<'_, Paxos>) -> Pins {
@@ -111,43 +110,39 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
     vec![
         leader_asked("first-leader", prepares),
         leader_asked("successor", leader_crashed),
-        Prediction {
-            id: "cut-off-command",
-            when: |world, records| {
+        Question::<Paxos>::new("cut-off-command")
+            .asked_when(|world, records| {
                 noted(records, |id, note| matches!(note, Note::Proposed { .. }) && !reaches_quorum(world, id))
-            },
-            options: |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("no, not while it is cut off", "不会，只要它仍被隔离"),
                     Text::new("yes, it is chosen", "会，它会被选定"),
                 ]
-            },
-            decided: |world, records| {
+            })
+            .answer(|world, records| {
                 let learns = |id, note: &Note| matches!(note, Note::Learned { .. }) && !reaches_quorum(world, id);
                 noted(records, learns).then_some(1)
-            },
-            horizon: Micros::from_s(5),
-            otherwise: 0,
-        },
+            })
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 
 /// Asks which node will lead next.
 fn leader_asked(id: &'static str, when: fn(&World<Paxos>, Step) -> bool) -> Prediction<Paxos> {
-    Prediction {
-        id,
-        when,
-        options: |world| {
+    Question::<Paxos>::new(id)
+        .asked_when(when)
+        .options(|world| {
             let nobody = Text::new("nobody within five seconds", "五秒内无人当选");
             named::<This>(world, nobody, world.protocol().proposers())
-        },
-        decided: |world, records| {
+        })
+        .answer(|world, records| {
             let wins = |id, note: &Note| matches!(note, Note::BecameLeader { .. }).then_some(id);
             option_of(world, world.protocol().proposers(), told(records, wins)?)
-        },
-        horizon: Micros::from_s(5),
-        otherwise: 0,
-    }
+        })
+        .within(Micros::from_s(5))
+        .otherwise(0)
 }
 
 /// Whether a machine can talk, both ways, with enough acceptors to choose anything.

@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{add_once, ask, everybody_runs, given, named, noted, on_note, option_of, running, track};
+use kit::{Question, add_once, ask, everybody_runs, given, named, noted, on_note, option_of, running, track};
 
 pub const SCRIPT: Script = Script::new(
     "one-value",
@@ -43,7 +43,7 @@ const CARDS: &[Card] = &[
     Card::new("chosen", |world, _| chosen(world).is_some()).pins(|seen| {
         let voter = seen.noted(|note| matches!(note, Note::Accepted { .. }));
         let learners = seen.world.protocol().learners().collect();
-        vec![fact(voter, "vote"), quorum(seen), seen.at_end(Subject::Facts(learners, "learned"))]
+        vec![fact(voter, "vote"), quorum(seen), seen.once_card_reached(Subject::Facts(learners, "learned"))]
     }),
     Card::new("learn", on_note!(Note::Learned { .. })).pins(|seen| {
         let acceptors = seen.world.protocol().acceptors();
@@ -58,7 +58,8 @@ const CARDS: &[Card] = &[
     Card::new("inherit", |_, records| proposed(records) == Some(true))
         // At the card the quorum's label says what was reported, which leaves a phone room for the requests.
         .pins(|seen| vec![quorum(seen).or(report(seen)), fact(proposer(seen), "step"), accept(seen)])
-        .replay(given!["variant" = "votes-ignored"], Micros::from_ms(60), chosen_values),
+        .offer_replay(given!["variant" = "votes-ignored"], chosen_values)
+        .compare_outcomes_after(Micros::from_ms(60)),
 ];
 
 /// Puts the label on the arrow to the last acceptor, away from the other proposer.
@@ -105,39 +106,33 @@ fn rival_prepares(world: &World<Paxos>, records: Step) -> bool {
 fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
     let within = Micros::from_s(2);
     vec![
-        Prediction {
-            id: "quorum",
-            when: |world, records| chosen(world).is_none() && prepares(world, records),
-            options: |world| {
+        Question::<Paxos>::new("quorum")
+            .asked_when(|world, records| chosen(world).is_none() && prepares(world, records))
+            .options(|world| {
                 let nobody = Text::new("nobody's within two seconds", "两秒内凑不齐");
                 named::<This>(world, nobody, world.protocol().acceptors())
-            },
-            decided: completes_quorum,
-            horizon: within,
-            otherwise: 0,
-        },
-        Prediction {
-            id: "rival-value",
-            when: rival_has_another,
-            options: values,
-            decided: |_, records| proposed(records).map(usize::from),
-            horizon: within,
-            otherwise: 2,
-        },
-        Prediction {
-            id: "duel",
-            when: |world, records| {
+            })
+            .answer(completes_quorum)
+            .within(within)
+            .otherwise(0),
+        Question::<Paxos>::new("rival-value")
+            .asked_when(rival_has_another)
+            .options(values)
+            .answer(|_, records| proposed(records).map(usize::from))
+            .within(within)
+            .otherwise(2),
+        Question::<Paxos>::new("duel")
+            .asked_when(|world, records| {
                 let preempted = |_, note: &Note| matches!(note, Note::Preempted { .. });
                 chosen(world).is_none() && noted(records, preempted)
-            },
-            options: |world| {
+            })
+            .options(|world| {
                 let nobody = Text::new("nobody's within two seconds", "两秒内没有结果");
                 named::<This>(world, nobody, world.protocol().proposers())
-            },
-            decided: ballot_wins,
-            horizon: within,
-            otherwise: 0,
-        },
+            })
+            .answer(ballot_wins)
+            .within(within)
+            .otherwise(0),
     ]
 }
 

@@ -14,12 +14,20 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
     {
         return Vec::new();
     }
-    let (wide, tall) = (Spot::new([0.0, 0.0, 0.34, 0.0], 200.0, 3), Spot::new([0.0, 0.0, 0.5, 0.0], 117.0, 2));
-    let learner = (Spot::new([1.0, 0.5, 1.0, 0.5], 200.0, 0), Spot::new([1.0, 0.0, 1.0, 0.0], 117.0, 1));
+    let (wide, tall) = (
+        Spot::on_stage().x(0.0..=0.34).y(0.0).box_width_px(200.0).box_rows(3),
+        Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(117.0).box_rows(2),
+    );
+    let learner = (
+        Spot::on_stage().x(1.0).y(0.5).box_width_px(200.0),
+        Spot::on_stage().x(1.0).y(0.0).box_width_px(117.0).box_rows(1),
+    );
     vec![
-        Zone::new(Form::Line, paxos.proposers(), wide, tall),
-        Zone::new(Form::Line, paxos.learners(), learner.0, learner.1).aside(),
-        Zone::new(Form::History, [], Spot::dots([0.54, 0.02, 0.99, 0.38]), Spot::dots([0.0; 4])),
+        Zone::of(Form::Line, paxos.proposers()).on_laptop(wide).on_phone(tall),
+        Zone::of(Form::Line, paxos.learners()).on_laptop(learner.0).on_phone(learner.1).aside(),
+        Zone::of(Form::History, [])
+            .on_laptop(Spot::on_stage().x(0.54..=0.99).y(0.02..=0.38))
+            .on_phone(Spot::on_stage().x(0.0).y(0.0)),
     ]
 }
 

@@ -10,7 +10,8 @@ use kit::{arc, joined, register};
 
 /// Machines that play every role form a ring. Otherwise the acceptors stand below, and face all the others.
 pub fn zones(paxos: &Paxos) -> Vec<Zone> {
-    let line = |nodes: &[NodeId], wide, tall| Zone::new(Form::Line, nodes.iter().copied(), wide, tall);
+    let line =
+        |nodes: &[NodeId], wide, tall| Zone::of(Form::Line, nodes.iter().copied()).on_laptop(wide).on_phone(tall);
     let at = Spot::new;
     let clients: Vec<NodeId> = paxos.client_ids().collect();
     if paxos.roles(NodeId(0)) == Roles::ALL {
@@ -20,12 +21,11 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
             _ => (0.78, at([0.0, 1.0, 1.0, 1.0], 110.0, 0)),
         };
         return vec![
-            Zone::new(
-                Form::Ring,
-                paxos.machine_ids(),
-                at([left, 0.0, 1.0, 1.0], 204.0, 3),
-                at([0.0, 0.0, 1.0, bottom], 128.0, 1),
-            ),
+            Zone::of(Form::Ring, paxos.machine_ids()).on_laptop(at([left, 0.0, 1.0, 1.0], 204.0, 3)).on_phone(at(
+                [0.0, 0.0, 1.0, bottom],
+                128.0,
+                1,
+            )),
             line(&clients, at([0.0, if clients.len() > 1 { 0.0 } else { 1.0 }, 0.0, 1.0], 150.0, 1), tall).aside(),
         ];
     }

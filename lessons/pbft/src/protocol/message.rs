@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 /// What nodes send.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub enum Message {
     /// The client's two signed requests.
     Request,
@@ -16,14 +17,12 @@ pub enum Message {
     },
     /// A backup has accepted this proposal.
     Prepare {
-        /// The view.
         view: u32,
         /// The request.
         value: Value,
     },
     /// A replica is prepared for it.
     Commit {
-        /// The view.
         view: u32,
         /// The request.
         value: Value,
@@ -37,7 +36,6 @@ pub enum Message {
     },
     /// The proposal of a later view.
     NewView {
-        /// The view.
         view: u32,
         /// The request.
         value: Value,

@@ -33,10 +33,10 @@ pub enum Node {
 /// The client.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Client {
     /// Whether it has sent its requests.
     pub has_asked: bool,
-    /// The replies.
     pub replies: Votes,
     /// The result that it has accepted.
     pub result: Option<Value>,
@@ -68,8 +68,8 @@ impl Votes {
 /// A quorum of signed votes for a request in a view.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Proof {
-    /// The view.
     pub view: u32,
     /// The request.
     pub value: Value,
@@ -90,10 +90,10 @@ pub struct Change {
 /// A replica's disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Replica {
     /// Whether it knows of the requests, and has not executed one.
     pub is_waiting: bool,
-    /// Its view.
     pub view: u32,
     /// The proposal that it has accepted in that view.
     pub accepted: Option<Value>,

@@ -11,7 +11,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, no_or_yes, noted, on_note, phrases, question, track};
+use kit::{NO, Question, everybody_runs, given, no_or_yes, noted, on_note, phrases, track};
 
 pub const SCRIPT: Script =
     Script::new("liar", track!("Two proposals", "两个提议", ["story" = "liar", "nodes" = 4]), CARDS, questions)
@@ -43,7 +43,7 @@ const CARDS: &[Card] = &[
     .pins(|seen| vec![seen.fact(R2, "proof"), seen.all_carrying(|it| matches!(it, Message::NewView { .. }))]),
     Card::new("agreed", |world, _| have_executed(world) && client(world).is_some_and(|it| it.result.is_some()))
         .pins(|seen| vec![seen.facts(&backups(seen), "request"), seen.fact(CLIENT, "replies")])
-        .replay(given!["votes" = "off"], Micros::ZERO, executions),
+        .offer_replay(given!["votes" = "off"], executions),
 ];
 
 fn backups(seen: &Seen<'_, Pbft>) -> Vec<NodeId> {
@@ -81,8 +81,18 @@ fn have_executed(world: &World<Pbft>) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Pbft>> {
     vec![
-        question("executes", has_commit_under_way, no_or_yes, executes_in_first_view, 3, 0),
-        question("proposes", has_given_up, |_| REQUESTS.to_vec(), next_proposal, 5, 2),
+        Question::<Pbft>::new("executes")
+            .asked_when(has_commit_under_way)
+            .options(no_or_yes)
+            .answer(executes_in_first_view)
+            .within(Micros::from_s(3))
+            .otherwise(NO),
+        Question::<Pbft>::new("proposes")
+            .asked_when(has_given_up)
+            .options(|_| REQUESTS.to_vec())
+            .answer(next_proposal)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

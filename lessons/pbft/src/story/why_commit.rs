@@ -7,7 +7,7 @@ use crate::replicas::{R1, R2, R3, R4, Step, executed, executions, replica};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, on_note, question, track};
+use kit::{Question, everybody_runs, given, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("commit", track!("Why commit?", "为什么要提交？", ["story" = "commit", "nodes" = 4]), CARDS, questions)
@@ -16,7 +16,11 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("rounds", everybody_runs).pins(|seen| vec![seen.facts(&[R2, R3, R4], "votes"), seen.node(R1)]),
     Card::new("cuts", |world, _| cut(world).is_none()).act(cut).pins(|seen| {
-        vec![seen.at_end(Subject::Link(R3, R2)), seen.at_end(Subject::Link(R1, R4)), seen.links(&[R2], &[R1, R4])]
+        vec![
+            seen.once_card_reached(Subject::Link(R3, R2)),
+            seen.once_card_reached(Subject::Link(R1, R4)),
+            seen.links(&[R2], &[R1, R4]),
+        ]
     }),
     Card::new("alone", |world, _| replica(world, R3).is_prepared() && replica(world, R2).accepted.is_some())
         .act(send)
@@ -30,7 +34,7 @@ const CARDS: &[Card] = &[
     ),
     Card::new("same", |world, _| [R1, R2, R3, R4].into_iter().all(|id| executed(world, id).is_some()))
         .pins(|seen| vec![seen.facts(&[R1, R2, R4], "request"), seen.fact(R3, "request")])
-        .replay(given!["variant" = "no-commit"], Micros::ZERO, executions),
+        .offer_replay(given!["variant" = "no-commit"], executions),
 ];
 
 /// Nobody hears R3, and R4 misses the proposal.
@@ -47,15 +51,18 @@ fn heal_primary(world: &World<Pbft>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Pbft>> {
     vec![
-        question(
-            "next",
-            |world, _| replica(world, R3).is_prepared() && world.network().cut(R1, R4).is_none(),
-            |_| REQUESTS.to_vec(),
-            next_proposal,
-            5,
-            2,
-        ),
-        question("lonely", on_note!(Note::Proposed(1.., _)), |_| REQUESTS.to_vec(), execution_of_r3, 5, 2),
+        Question::<Pbft>::new("next")
+            .asked_when(|world, _| replica(world, R3).is_prepared() && world.network().cut(R1, R4).is_none())
+            .options(|_| REQUESTS.to_vec())
+            .answer(next_proposal)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Pbft>::new("lonely")
+            .asked_when(on_note!(Note::Proposed(1.., _)))
+            .options(|_| REQUESTS.to_vec())
+            .answer(execution_of_r3)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

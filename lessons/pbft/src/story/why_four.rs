@@ -8,7 +8,7 @@ use crate::replicas::{R1, R2, R3, executed, executions, replica};
 use engine::sim::{Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, on_note, question, track};
+use kit::{Question, everybody_runs, given, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("four", track!("Why four?", "为什么要四个？", ["story" = "four", "nodes" = 3]), CARDS, questions)
@@ -30,11 +30,13 @@ const CARDS: &[Card] = &[
                 seen.facts(&[R1, R2, R3], "quorum"),
             ]
         })
-        .replay(given!["nodes" = 4], Micros::from_s(4), executions),
+        .offer_replay(given!["nodes" = 4], executions)
+        .compare_outcomes_after(Micros::from_s(4)),
     Card::new("silence", |world, _| corrupt(world, SILENT).is_none())
         .act(|world| corrupt(world, SILENT))
         .pins(|seen| vec![seen.facts(&[R2, R3], "votes"), seen.fact(R1, "votes")])
-        .replay(given!["all" = "on"], Micros::from_s(6), executions),
+        .offer_replay(given!["all" = "on"], executions)
+        .compare_outcomes_after(Micros::from_s(6)),
 ];
 
 fn proposal(seen: &Seen<'_, Pbft>, to: NodeId) -> Option<Subject> {
@@ -43,15 +45,18 @@ fn proposal(seen: &Seen<'_, Pbft>, to: NodeId) -> Option<Subject> {
 
 fn questions(_: &Params) -> Vec<Prediction<Pbft>> {
     vec![
-        question("third", on_note!(Note::ProposedBoth), |_| REQUESTS.to_vec(), |world, _| execution(world, R3), 5, 2),
-        question(
-            "second",
-            |world, _| replica(world, R2).is_prepared(),
-            |_| REQUESTS.to_vec(),
-            |world, _| execution(world, R2),
-            5,
-            2,
-        ),
+        Question::<Pbft>::new("third")
+            .asked_when(on_note!(Note::ProposedBoth))
+            .options(|_| REQUESTS.to_vec())
+            .answer(|world, _| execution(world, R3))
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Pbft>::new("second")
+            .asked_when(|world, _| replica(world, R2).is_prepared())
+            .options(|_| REQUESTS.to_vec())
+            .answer(|world, _| execution(world, R2))
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

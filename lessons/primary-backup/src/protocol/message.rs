@@ -11,8 +11,8 @@ pub type ViewNumber = u64;
 
 /// The servers that store the files. Views are numbered to show which of two is newer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
+#[allow(missing_docs)]
 pub struct View {
-    /// Its number.
     pub number: ViewNumber,
     /// Its members, the primary first.
     pub members: Vec<NodeId>,
@@ -41,6 +41,7 @@ pub struct Record {
 
 /// The messages exchanged by servers and the log node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// To the log node: the sender is running.
     Ping {
@@ -52,33 +53,24 @@ pub enum Message {
     /// From the log node: this view counts now.
     View(View),
     /// A whole log, to begin a view with.
-    Install {
-        /// The view.
-        view: View,
-        /// The log.
-        log: Vec<Record>,
-    },
+    Install { view: View, log: Vec<Record> },
     /// The receiver of the view's log now holds it, as do all servers downstream of it.
     Installed {
-        /// The view.
         view: ViewNumber,
         /// How many records it holds.
         upto: Index,
     },
     /// Records to be written down.
     Forward {
-        /// The view.
         view: ViewNumber,
         /// The index before the first of them.
         after: Index,
-        /// The records.
         records: Vec<Record>,
         /// The index up to which all members hold the log, as far as the sender knows.
         safe: Index,
     },
     /// The log is on disk up to here.
     Ack {
-        /// The view.
         view: ViewNumber,
         /// The last index.
         upto: Index,
@@ -124,6 +116,7 @@ pub enum Timer {
 
 /// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// The log node decides on a view.
     Decided(View),
@@ -147,7 +140,6 @@ pub enum Note {
     Committed(Index),
     /// A client is answered, from the log up to this index.
     Answered {
-        /// The client.
         client: NodeId,
         /// Its request number.
         sequence: u64,
@@ -158,7 +150,6 @@ pub enum Note {
     Degraded(Index),
     /// A request came again, and is not written down again.
     Duplicate {
-        /// The client.
         client: NodeId,
         /// Its request number.
         sequence: u64,

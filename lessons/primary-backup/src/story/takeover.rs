@@ -41,7 +41,8 @@ const CARDS: &[Card] = &[
         .act(read)
         .pins(|seen| vec![seen.fact(first_member(seen), "log"), answer(seen)])
         // The first shipment is due only after the story's crash.
-        .replay(given!["wait" = "none", "ship_ms" = 5_000], Micros::from_ms(300), result_of_read),
+        .offer_replay(given!["wait" = "none", "ship_ms" = 5_000], result_of_read)
+        .compare_outcomes_after(Micros::from_ms(300)),
     Card::new("return", full_view).act(restart_somebody::<This>).pins(return_pins),
 ];
 

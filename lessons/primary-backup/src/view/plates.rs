@@ -27,25 +27,26 @@ pub fn zones(store: &Store) -> Vec<Zone> {
     let inset = if store.client_ids().count() > 2 { 0.2 } else { 0.35 };
     let [keeper, servers, clients] = match is_pair {
         true => [
-            Spot::new([1.0, 0.5, 1.0, 0.5], 256.0, rows),
-            Spot::new([0.47, 0.0, 0.47, 1.0], 210.0, 3),
-            Spot::new([0.0, 0.15, 0.0, 0.85], 160.0, 1),
+            Spot::on_stage().x(1.0).y(0.5).box_width_px(256.0).box_rows(rows),
+            Spot::on_stage().x(0.47).y(0.0..=1.0).box_width_px(210.0).box_rows(3),
+            Spot::on_stage().x(0.0).y(0.15..=0.85).box_width_px(160.0).box_rows(1),
         ],
         false => [
-            Spot::new([0.5, 0.0, 0.5, 0.0], 290.0, rows),
-            Spot::new([0.0, 0.46, 1.0, 0.46], 184.0, 2),
-            Spot::new([inset, 1.0, 1.0 - inset, 1.0], 180.0, 1),
+            Spot::on_stage().x(0.5).y(0.0).box_width_px(290.0).box_rows(rows),
+            Spot::on_stage().x(0.0..=1.0).y(0.46).box_width_px(184.0).box_rows(2),
+            Spot::on_stage().x(inset..=1.0 - inset).y(1.0).box_width_px(180.0).box_rows(1),
         ],
     };
     vec![
-        Zone::new(Form::Line, [store.server.keeper()], keeper, Spot::new([0.5, 0.0, 0.5, 0.0], 270.0, 2)),
-        Zone::new(
-            Form::Line,
-            store.server.replica_ids(),
-            servers,
-            Spot::new([0.0, 0.55, 1.0, 0.55], if is_pair { 140.0 } else { 112.0 }, 2),
+        Zone::of(Form::Line, [store.server.keeper()])
+            .on_laptop(keeper)
+            .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(270.0).box_rows(2)),
+        Zone::of(Form::Line, store.server.replica_ids()).on_laptop(servers).on_phone(
+            Spot::on_stage().x(0.0..=1.0).y(0.55).box_width_px(if is_pair { 140.0 } else { 112.0 }).box_rows(2),
         ),
-        Zone::new(Form::Line, store.client_ids(), clients, Spot::new([0.0, 1.0, 1.0, 1.0], 140.0, 1)),
+        Zone::of(Form::Line, store.client_ids())
+            .on_laptop(clients)
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(140.0).box_rows(1)),
     ]
 }
 

@@ -23,12 +23,11 @@ pub struct Client {
 
 /// A request that a client waits for.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Waiting {
     /// The client's number for it.
     pub number: u64,
-    /// The key.
     pub key: u8,
-    /// The command.
     pub command: Command,
     /// The server it was sent to.
     pub server: NodeId,

@@ -18,10 +18,10 @@ pub enum Phase {
 
 /// A request that a server coordinates.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Running {
     /// Which.
     pub op: Op,
-    /// Its key.
     pub key: u8,
     /// The write, if it is one.
     pub wrote: Option<Dot>,

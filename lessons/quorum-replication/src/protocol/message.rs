@@ -26,12 +26,12 @@ pub enum Command {
 
 /// A message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// A client asks a server, which becomes the coordinator of this request.
     Ask {
         /// The client's number for it.
         number: u64,
-        /// The command.
         command: Command,
         /// The writes that the client had already seen.
         context: VersionVector,

@@ -243,6 +243,7 @@ impl Quorums {
 
 /// Persistent state, which survives a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[allow(missing_docs)]
 pub struct Disk {
     /// Of a server: drawn when the disk was empty; `None` before its first start.
     pub life: Option<u32>,
@@ -252,7 +253,6 @@ pub struct Disk {
     pub missing: Vec<NodeId>,
     /// With epochs: the number of complete copies that it has fetched.
     pub fetched: u16,
-    /// Its epoch.
     pub epoch: Epoch,
     /// Of a spare: the homes that are to get its copy.
     pub kept_for: Vec<NodeId>,

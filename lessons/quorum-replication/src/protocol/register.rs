@@ -10,8 +10,8 @@ pub type Value = u32;
 /// One incarnation of a server, starting from an empty disk. A server that has lost its write
 /// counter continues as a new actor, so no two writes share a dot.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Actor {
-    /// The server.
     pub server: NodeId,
     /// Drawn when its disk was empty.
     pub life: u32,

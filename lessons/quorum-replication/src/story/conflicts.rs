@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{given, noted, on_note, question, track};
+use kit::{Question, given, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "conflicts",
@@ -22,7 +22,13 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("apart", |world, _| is_apart(world)).act(|world| (!is_apart(world)).then_some(Input::Cut(S1, S2))).pins(
-        |seen| vec![seen.at_end(Subject::Link(S1, S2)), seen.facts(&homes(seen), "vector"), seen.fact(S2, "places")],
+        |seen| {
+            vec![
+                seen.once_card_reached(Subject::Link(S1, S2)),
+                seen.facts(&homes(seen), "vector"),
+                seen.fact(S2, "places"),
+            ]
+        },
     ),
     Card::new("vector", |world, _| siblings(world) > 0 && is_settled(world))
         .act(|world| asks(world, 0, Command::Put(1), None))
@@ -38,7 +44,7 @@ const CARDS: &[Card] = &[
                 seen.facts(&[S3, S1], "vector"),
             ]
         })
-        .replay(given!["variant" = "latest-wins"], Micros::ZERO, values_kept),
+        .offer_replay(given!["variant" = "latest-wins"], values_kept),
     Card::new("both", |_, records| found(records).next().is_some())
         .act(|world| asks(world, 1, Command::Get, None))
         .pins(|seen| vec![answer(seen), seen.fact(client(seen, 1), "vector")]),
@@ -60,22 +66,18 @@ fn is_apart(world: &World<Quorums>) -> bool {
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     let counts = |_: &World<Quorums>| ["1", "2", "3"].map(|count| Text::new(count, count)).into();
     vec![
-        question(
-            "how-many",
-            |world, records| siblings(world) > 0 && values_seen(world, records) == Some(0),
-            counts,
-            left,
-            2,
-            0,
-        ),
-        question(
-            "how-many-left",
-            |world, records| siblings(world) > 1 && values_seen(world, records) == Some(siblings(world)),
-            counts,
-            left,
-            2,
-            1,
-        ),
+        Question::<Quorums>::new("how-many")
+            .asked_when(|world, records| siblings(world) > 0 && values_seen(world, records) == Some(0))
+            .options(counts)
+            .answer(left)
+            .within(Micros::from_s(2))
+            .otherwise(0),
+        Question::<Quorums>::new("how-many-left")
+            .asked_when(|world, records| siblings(world) > 1 && values_seen(world, records) == Some(siblings(world)))
+            .options(counts)
+            .answer(left)
+            .within(Micros::from_s(2))
+            .otherwise(1),
         unknown(),
     ]
 }
@@ -97,25 +99,23 @@ fn left(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usize> {
 
 /// Whether the value of a write without an answer still spreads.
 fn unknown() -> Prediction<Quorums> {
-    question(
-        "unknown",
-        |world, records| {
+    Question::<Quorums>::new("unknown")
+        .asked_when(|world, records| {
             noted(records, |id, note| {
                 let own = world.slot(id).map(|slot| &slot.disk.register);
                 *note == Note::TimedOut && holders(world) == 1 && own == Some(&latest(world))
             })
-        },
-        |_| {
+        })
+        .options(|_| {
             vec![
                 Text::new("it is undone", "被撤销"),
                 Text::new("it stays on one server", "留在一台服务器上"),
                 Text::new("it spreads", "传到别的服务器"),
             ]
-        },
-        |world, _| (holders(world) > 1).then_some(2),
-        2,
-        1,
-    )
+        })
+        .answer(|world, _| (holders(world) > 1).then_some(2))
+        .within(Micros::from_s(2))
+        .otherwise(1)
 }
 
 /// The number of servers that know of every write.

@@ -5,9 +5,9 @@ use crate::QuorumReplicationLesson as This;
 use crate::properties::{are_equal, found};
 use crate::protocol::{Command, Message, Note, Quorums, Request};
 use engine::i18n::Text;
-use engine::sim::{Input, NodeFault, World};
+use engine::sim::{Input, Micros, NodeFault, World};
 use kit::session::{Params, Prediction};
-use kit::{ask, is_down, noted, on_note, question, track};
+use kit::{Question, ask, is_down, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("empty-disk", track!("An empty disk", "空磁盘", ["mode" = "disk"]), CARDS, questions);
@@ -51,39 +51,35 @@ fn restart(world: &World<Quorums>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
-        question(
-            "when-ready",
-            |world, records| is_empty(world) && noted(records, |_, note| *note == Note::Empty),
-            |_| {
+        Question::<Quorums>::new("when-ready")
+            .asked_when(|world, records| is_empty(world) && noted(records, |_, note| *note == Note::Empty))
+            .options(|_| {
                 vec![
                     Text::new("once it has heard from S3", "收到 S3 的答复之后"),
                     Text::new("only when S1 is back as well", "S1 也恢复之后才行"),
                 ]
-            },
-            |_, records| noted(records, |_, note| *note == Note::Joined).then_some(0),
-            2,
-            1,
-        ),
-        question(
-            "empty-answers",
-            |world, records| {
+            })
+            .answer(|_, records| noted(records, |_, note| *note == Note::Joined).then_some(0))
+            .within(Micros::from_s(2))
+            .otherwise(1),
+        Question::<Quorums>::new("empty-answers")
+            .asked_when(|world, records| {
                 let asked = asked(records);
                 is_empty(world) && asked.is_some_and(|(_, command, _)| command == Command::Get)
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("the value", "那个值"),
                     Text::new("that there is no value", "“没有值”"),
                     Text::new("no answer for now", "暂时没有答复"),
                 ]
-            },
-            |_, records| {
+            })
+            .answer(|_, records| {
                 let register = found(records).next()?;
                 Some(usize::from(register.values().next().is_none()))
-            },
-            2,
-            2,
-        ),
+            })
+            .within(Micros::from_s(2))
+            .otherwise(2),
     ]
 }
 

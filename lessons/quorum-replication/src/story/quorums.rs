@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, noted, on_note, question, sent, strung, track};
+use kit::{Question, ask, everybody_runs, given, noted, on_note, sent, strung, track};
 
 pub const SCRIPT: Script = Script::new(
     "quorums",
@@ -25,7 +25,10 @@ pub const SCRIPT: Script = Script::new(
 
 const CARDS: &[Card] = &[
     Card::new("copies", everybody_runs).pins(|seen| {
-        vec![seen.nodes(&homes(seen)), seen.at_end(Subject::Nodes(seen.world.protocol().client_ids().collect()))]
+        vec![
+            seen.nodes(&homes(seen)),
+            seen.once_card_reached(Subject::Nodes(seen.world.protocol().client_ids().collect())),
+        ]
     }),
     Card::new("cut", |world, _| is_cut(world))
         .act(|world| (!is_cut(world)).then_some(Input::Cut(S1, S3)))
@@ -42,7 +45,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![read_quorum(seen), seen.fact(S2, "state"), seen.fact(S3, "copy")]),
     Card::new("read", |_, records| found(records).next().is_some())
         .pins(|seen| vec![read_quorum(seen), answer(seen), seen.fact(S3, "state")])
-        .replay(given!["r" = 1], Micros::ZERO, values_read),
+        .offer_replay(given!["r" = 1], values_read),
 ];
 
 /// A message on the half-cut link would hide the cut, and seem to cross it.
@@ -70,30 +73,26 @@ fn is_cut(world: &World<Quorums>) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
-        question(
-            "one-missing",
-            |world, records| is_cut(world) && writes(records),
-            yes_or_no,
-            |_, records| {
+        Question::<Quorums>::new("one-missing")
+            .asked_when(|world, records| is_cut(world) && writes(records))
+            .options(yes_or_no)
+            .answer(|_, records| {
                 let ends = |wanted: Note| noted(records, |_, note| *note == wanted);
                 ends(Note::PutDone).then_some(0).or(ends(Note::TimedOut).then_some(1))
-            },
-            2,
-            1,
-        ),
-        question(
-            "stale-copy",
-            is_asked_behind,
-            |_| {
+            })
+            .within(Micros::from_s(2))
+            .otherwise(1),
+        Question::<Quorums>::new("stale-copy")
+            .asked_when(is_asked_behind)
+            .options(|_| {
                 vec![Text::new("the newest value", "最新的值"), Text::new("what this server has", "这台服务器上的内容")]
-            },
-            |world, records| {
+            })
+            .answer(|world, records| {
                 let register = found(records).next()?;
                 Some(usize::from(register.vector != latest(world).vector))
-            },
-            2,
-            1,
-        ),
+            })
+            .within(Micros::from_s(2))
+            .otherwise(1),
     ]
 }
 

@@ -5,10 +5,10 @@ use crate::QuorumReplicationLesson as This;
 use crate::protocol::{Command, Message, Note, Quorums};
 use crate::view::unaware;
 use engine::i18n::Text;
-use engine::sim::{Input, NodeId, Slot, World};
+use engine::sim::{Input, Micros, NodeId, Slot, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, inputs, noted, on_note, question, track};
+use kit::{Question, everybody_runs, inputs, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("sloppy", track!("Sloppy quorums", "宽松的法定人数", ["mode" = "sloppy"]), CARDS, questions);
@@ -29,7 +29,7 @@ const CARDS: &[Card] = &[
     Card::new("kept", on_note!(Note::PutDone)).pins(|seen| vec![write_quorum(seen), seen.facts(&[S2, S3], "copy")]),
     Card::new("healed", |world, _| !is_cut_off(world)).act(heal).pins(|seen| {
         vec![
-            unaware(seen.world).map_or(seen.facts(&[S2, S3], "state"), |_| seen.at_end(Subject::Set(1))),
+            unaware(seen.world).map_or(seen.facts(&[S2, S3], "state"), |_| seen.once_card_reached(Subject::Set(1))),
             seen.fact(S1, "state"),
         ]
     }),
@@ -79,32 +79,28 @@ fn has_handed_over(world: &World<Quorums>) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
-        question(
-            "only-one-home",
-            |world, records| {
+        Question::<Quorums>::new("only-one-home")
+            .asked_when(|world, records| {
                 let takes = noted(records, |_, note| matches!(note, Note::Took { .. }));
                 takes && is_cut_off(world)
-            },
-            yes_or_no,
-            |_, records| noted(records, |_, note| *note == Note::PutDone).then_some(0),
-            2,
-            1,
-        ),
-        question(
-            "who-tells-them",
-            |world, records| {
+            })
+            .options(yes_or_no)
+            .answer(|_, records| noted(records, |_, note| *note == Note::PutDone).then_some(0))
+            .within(Micros::from_s(2))
+            .otherwise(1),
+        Question::<Quorums>::new("who-tells-them")
+            .asked_when(|world, records| {
                 let heals = |input: &Input| *input == Input::HealAll;
                 inputs(records).any(heals) && keepers(world).next().is_some()
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("yes, after a while", "会，过一会儿"),
                     Text::new("no, only with the next write", "不会，要等下一次写入"),
                 ]
-            },
-            |world, _| has_handed_over(world).then_some(0),
-            3,
-            1,
-        ),
+            })
+            .answer(|world, _| has_handed_over(world).then_some(0))
+            .within(Micros::from_s(3))
+            .otherwise(1),
     ]
 }

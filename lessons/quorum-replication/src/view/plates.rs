@@ -17,16 +17,16 @@ pub const VALUES_MAX: usize = 3;
 /// A version vector is the third fact of a plate, so only the story on conflicts has a row for it.
 pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
     let rows = 2 + u8::from(has_vectors);
-    let clients =
-        |tall| Zone::new(Form::Line, quorums.client_ids(), Spot::new([0.0, 0.15, 0.0, 0.85], 176.0, rows - 1), tall);
-    let above = clients(Spot::new([0.0, 0.0, 1.0, 0.0], 156.0, 1));
+    let clients = |tall| {
+        Zone::of(Form::Line, quorums.client_ids())
+            .on_laptop(Spot::on_stage().x(0.0).y(0.15..=0.85).box_width_px(176.0).box_rows(rows - 1))
+            .on_phone(tall)
+    };
+    let above = clients(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(156.0).box_rows(1));
     let one = |id, [x, y]: [f64; 2], width, [tall_x, tall_y]: [f64; 2], tall_width| {
-        Zone::new(
-            Form::Line,
-            [NodeId(id)],
-            Spot::new([x, y, x, y], width, rows),
-            Spot::new([tall_x, tall_y, tall_x, tall_y], tall_width, 2),
-        )
+        Zone::of(Form::Line, [NodeId(id)])
+            .on_laptop(Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows))
+            .on_phone(Spot::on_stage().x(tall_x).y(tall_y).box_width_px(tall_width).box_rows(2))
     };
     match (quorums.homes, quorums.spares) {
         // The story's two quorums meet in S2.
@@ -38,29 +38,20 @@ pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
         ],
         // The story's partition has S2 and S3 on one side, and all others on the other.
         (3, 1..) if quorums.clients < 3 => vec![
-            clients(Spot::new([0.0, 0.5, 1.0, 0.5], 96.0, 0)).aside(),
+            clients(Spot::on_stage().x(0.0..=1.0).y(0.5).box_width_px(96.0)).aside(),
             one(0, [0.55, 0.5], 190.0, [0.5, 0.5], 140.0),
-            Zone::new(
-                Form::Line,
-                [NodeId(1), NodeId(2)],
-                Spot::new([1.0, 0.14, 1.0, 0.86], 190.0, 2),
-                Spot::new([0.0, 1.0, 1.0, 1.0], 146.0, 2),
-            ),
-            Zone::new(
-                Form::Line,
-                quorums.spare_ids(),
-                Spot::new([0.29, 0.0, 0.29, 1.0], 190.0, 2),
-                Spot::new([0.0, 0.0, 1.0, 0.0], 146.0, 2),
-            ),
+            Zone::of(Form::Line, [NodeId(1), NodeId(2)])
+                .on_laptop(Spot::on_stage().x(1.0).y(0.14..=0.86).box_width_px(190.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(146.0).box_rows(2)),
+            Zone::of(Form::Line, quorums.spare_ids())
+                .on_laptop(Spot::on_stage().x(0.29).y(0.0..=1.0).box_width_px(190.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(146.0).box_rows(2)),
         ],
         _ => vec![
             above,
-            Zone::new(
-                Form::Ring,
-                (0..quorums.servers()).map(NodeId),
-                Spot::new([0.36, 0.0, 1.0, 1.0], 190.0, rows),
-                Spot::new([0.0, 0.32, 1.0, 1.0], 116.0, 1),
-            ),
+            Zone::of(Form::Ring, (0..quorums.servers()).map(NodeId))
+                .on_laptop(Spot::on_stage().x(0.36..=1.0).y(0.0..=1.0).box_width_px(190.0).box_rows(rows))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.32..=1.0).box_width_px(116.0).box_rows(1)),
         ],
     }
 }

@@ -14,8 +14,8 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Picture, Prediction, Seen, SeenMessage};
 use kit::{
-    ask, crash, crash_role, crashed, everybody_runs, given, is_awake, named, noted, option_of, reach, restart_somebody,
-    told, track,
+    Question, ask, crash, crash_role, crashed, everybody_runs, given, is_awake, named, noted, option_of, reach,
+    restart_somebody, told, track,
 };
 
 type Sent<'a> = SeenMessage<'a, Raft>;
@@ -44,11 +44,10 @@ const CARDS: &[Card] = &[
             }),
         ]
     }),
-    Card::new("leader", somebody_wins).pins(leader_pins).replay(
-        given!["election_spread_ms" = 0],
-        Micros::from_ms(300),
-        leader_and_term,
-    ),
+    Card::new("leader", somebody_wins)
+        .pins(leader_pins)
+        .offer_replay(given!["election_spread_ms" = 0], leader_and_term)
+        .compare_outcomes_after(Micros::from_ms(300)),
     Card::new("write", |world, records| leader_appends(world, records, usize::MAX)).act(first_write).pins(|seen| {
         let leader = seen.world.player(0);
         vec![
@@ -107,7 +106,7 @@ fn rivals_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     let voters = running(seen).into_iter().filter(|id| ![leader, old].contains(&Some(*id)));
     vec![
         seen.message(|it| it.lost && Some(it.from) == old.or(leader)).and(old.or(leader)).map(Subject::node),
-        seen.at_end(Subject::Nodes(leader.into_iter().chain(voters).collect())),
+        seen.once_card_reached(Subject::Nodes(leader.into_iter().chain(voters).collect())),
         fact_of(seen, leader, "reach"),
     ]
 }
@@ -251,43 +250,37 @@ fn first_write(world: &World<Raft>) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     let within = Micros::from_s(5);
     vec![
-        Prediction {
-            id: "first-leader",
-            when: somebody_stands,
-            options: |world| servers(world, Text::new("nobody in this term", "这一任期无人当选")),
-            decided: |world, records| {
+        Question::<Raft>::new("first-leader")
+            .asked_when(somebody_stands)
+            .options(|world| servers(world, Text::new("nobody in this term", "这一任期无人当选")))
+            .answer(|world, records| {
                 let next_term = |_, note: &Note| matches!(note, Note::BecameCandidate { term } if *term > 1);
                 winner(world, records).or_else(|| noted(records, next_term).then_some(0))
-            },
-            horizon: within,
-            otherwise: 0,
-        },
-        Prediction {
-            id: "successor",
-            when: leader_crashed,
-            options: |world| servers(world, Text::new("nobody within five seconds", "五秒内无人当选")),
-            decided: winner,
-            horizon: within,
-            otherwise: 0,
-        },
-        Prediction {
-            id: "minority-write",
-            when: |world, records| leader_appends(world, records, world.protocol().majority()),
-            options: |_| {
+            })
+            .within(within)
+            .otherwise(0),
+        Question::<Raft>::new("successor")
+            .asked_when(leader_crashed)
+            .options(|world| servers(world, Text::new("nobody within five seconds", "五秒内无人当选")))
+            .answer(winner)
+            .within(within)
+            .otherwise(0),
+        Question::<Raft>::new("minority-write")
+            .asked_when(|world, records| leader_appends(world, records, world.protocol().majority()))
+            .options(|_| {
                 vec![
                     Text::new("no, not while it is cut off", "不会，只要它仍被隔离"),
                     Text::new("yes, it commits the entry", "会，它会提交这个条目"),
                 ]
-            },
-            decided: |world, records| {
+            })
+            .answer(|world, records| {
                 let cut_off = |id, note: &Note| {
                     matches!(note, Note::Committed { .. }) && reaches_fewer(world, id, world.protocol().majority())
                 };
                 noted(records, cut_off).then_some(1)
-            },
-            horizon: within,
-            otherwise: 0,
-        },
+            })
+            .within(within)
+            .otherwise(0),
     ]
 }
 

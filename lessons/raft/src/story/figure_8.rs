@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{arc, crash, everybody_runs, given, no_or_yes, track};
+use kit::{NO, Question, YES, arc, crash, everybody_runs, given, no_or_yes, track};
 
 pub const SCRIPT: Script = Script::new(
     "figure-8",
@@ -79,29 +79,26 @@ const CARDS: &[Card] = &[
     Card::new("eight-rule", |world, _| is_served(world, C2, 2))
         .act(|world| request(world, (C2, 2), S5, READ))
         .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
-        .replay(given!["variant" = "commit-by-counting"], Micros::from_ms(10), confirmed_and_read),
+        .offer_replay(given!["variant" = "commit-by-counting"], confirmed_and_read)
+        .compare_outcomes_after(Micros::from_ms(10)),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
-        Prediction {
-            id: "third-copy",
-            when: |world, _| term_of(world, S1) == 4 && follows(world, S3, S1),
-            options: no_or_yes,
-            decided: |world, _| is_served(world, C1, 1).then_some(1),
-            horizon: Micros::from_ms(100),
-            otherwise: 0,
-        },
-        Prediction {
-            id: "rival-wins",
-            when: |world, _| {
+        Question::<Raft>::new("third-copy")
+            .asked_when(|world, _| term_of(world, S1) == 4 && follows(world, S3, S1))
+            .options(no_or_yes)
+            .answer(|world, _| is_served(world, C1, 1).then_some(YES))
+            .within(Micros::from_ms(100))
+            .otherwise(NO),
+        Question::<Raft>::new("rival-wins")
+            .asked_when(|world, _| {
                 term_of(world, S5) == 5 && has_role(world, S5, Role::Candidate) && store(world, &[S3], 2, 2)
-            },
-            options: no_or_yes,
-            decided: |world, _| leads(world, S5).then_some(1),
-            horizon: Micros::from_ms(50),
-            otherwise: 0,
-        },
+            })
+            .options(no_or_yes)
+            .answer(|world, _| leads(world, S5).then_some(YES))
+            .within(Micros::from_ms(50))
+            .otherwise(NO),
     ]
 }
 

@@ -15,7 +15,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, crash, everybody_runs, given, is_awake, no_or_yes, track};
+use kit::{NO, Question, YES, ask, crash, everybody_runs, given, is_awake, no_or_yes, track};
 
 pub const SCRIPT: Script = Script::new(
     "members",
@@ -57,42 +57,37 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![cells(seen, &[S1], &[5]), cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]),
     Card::new("members-leave", |world, _| is_served(world, C1, 6))
         .act(|world| request(world, (C1, 6), S1, change(S2, false)))
-        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.at_end(Subject::Set(0)), seen.node(S3)]),
+        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.once_card_reached(Subject::Set(0)), seen.node(S3)]),
     Card::new("members-kept", |world, _| is_served(world, C1, 8))
         .act(|world| request(world, (C1, 7), S1, put(5)).or_else(|| request(world, (C1, 8), S1, put(6))))
         .pins(|seen| vec![cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),
     Card::new("members-survive", |world, _| is_served(world, C1, 9))
         .act(|world| crash(world, S3).or_else(|| request(world, (C1, 9), S1, put(7))))
         .pins(|seen| vec![down(seen, S3), seen.fact(S1, "members"), cells(seen, &[S5, S1, S4], &[10])])
-        .replay(given!["variant" = "members-forgotten"], Micros::from_ms(200), spare_and_write),
+        .offer_replay(given!["variant" = "members-forgotten"], spare_and_write)
+        .compare_outcomes_after(Micros::from_ms(200)),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
-        Prediction {
-            id: "catch-up",
-            when: |world, _| world.node(S5).is_some() && log(world, S1).covered() > log(world, S5).last_index(),
-            options: |_| {
+        Question::<Raft>::new("catch-up")
+            .asked_when(|world, _| world.node(S5).is_some() && log(world, S1).covered() > log(world, S5).last_index())
+            .options(|_| {
                 vec![
                     Text::new("nothing until S5 is a member", "S5 成为成员之前什么也不发"),
                     Text::new("all five entries", "全部五个条目"),
                     Text::new("the snapshot and one entry", "快照和一个条目"),
                 ]
-            },
-            decided: |world, _| {
-                (log(world, S5).last_index() > 0).then(|| 1 + usize::from(log(world, S5).covered() > 0))
-            },
-            horizon: Micros::from_ms(200),
-            otherwise: 0,
-        },
-        Prediction {
-            id: "second-failure",
-            when: |world, _| asked(world, C1) == 9 && world.node(S3).is_none(),
-            options: no_or_yes,
-            decided: |world, _| is_served(world, C1, 9).then_some(1),
-            horizon: Micros::from_ms(200),
-            otherwise: 0,
-        },
+            })
+            .answer(|world, _| (log(world, S5).last_index() > 0).then(|| 1 + usize::from(log(world, S5).covered() > 0)))
+            .within(Micros::from_ms(200))
+            .otherwise(0),
+        Question::<Raft>::new("second-failure")
+            .asked_when(|world, _| asked(world, C1) == 9 && world.node(S3).is_none())
+            .options(no_or_yes)
+            .answer(|world, _| is_served(world, C1, 9).then_some(YES))
+            .within(Micros::from_ms(200))
+            .otherwise(NO),
     ]
 }
 

@@ -177,7 +177,7 @@ pub fn cells(seen: &Seen<'_, Raft>, ids: &[NodeId], indexes: &[Index]) -> Pin {
     for id in ids {
         cells.extend(indexes.iter().map(|index| (*id, *index)));
     }
-    seen.at_end(Subject::Cells(cells))
+    seen.once_card_reached(Subject::Cells(cells))
 }
 
 /// A server, as soon as it is down.

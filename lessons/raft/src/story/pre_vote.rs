@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, everybody_runs, given, no_or_yes, noted, track};
+use kit::{NO, Question, YES, crash, everybody_runs, given, no_or_yes, noted, track};
 
 pub const SCRIPT: Script = Script::new(
     "pre-vote",
@@ -47,7 +47,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![elected(seen, S1), border(seen, S5, S1), answer(seen)]),
     // This card waits for timers, through many rounds of heartbeats.
     Card::new("pre-alone", |world, records| world.now() >= LONG_ALONE && asks_again(records))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![border(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
     Card::new("pre-refused", is_refused)
         .act(|world| ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_polling(world))))
@@ -61,7 +61,8 @@ const CARDS: &[Card] = &[
     Card::new("pre-served", |world, _| is_served(world, C1, 2))
         .act(|world| request(world, (C1, 2), S1, put(2)))
         .pins(|seen| vec![answer(seen), seen.fact(S5, "log")])
-        .replay(given!["pre_vote" = "off"], Micros::from_ms(20), leader_and_write),
+        .offer_replay(given!["pre_vote" = "off"], leader_and_write)
+        .compare_outcomes_after(Micros::from_ms(20)),
     Card::new("pre-crash", |world, _| world.player(0).is_some_and(|id| id != S1)).act(|world| crash(world, S1)).pins(
         |seen| {
             vec![
@@ -75,29 +76,25 @@ const CARDS: &[Card] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
-        Prediction {
-            id: "lonely-term",
-            when: |world, _| server(world, S2).is_some_and(|it| it.commit_index > 0) && has_cuts(world),
-            options: |_| {
+        Question::<Raft>::new("lonely-term")
+            .asked_when(|world, _| server(world, S2).is_some_and(|it| it.commit_index > 0) && has_cuts(world))
+            .options(|_| {
                 vec![
                     Text::new("it stays the same", "保持不变"),
                     Text::new("it rises with each timeout", "每超时一次就加一"),
                 ]
-            },
-            decided: |world, _| has_role(world, S5, Role::Candidate).then_some(1),
-            horizon: Micros::from_ms(1_000),
-            otherwise: 0,
-        },
-        Prediction {
-            id: "comes-back",
-            when: |world, records| {
+            })
+            .answer(|world, _| has_role(world, S5, Role::Candidate).then_some(1))
+            .within(Micros::from_ms(1_000))
+            .otherwise(0),
+        Question::<Raft>::new("comes-back")
+            .asked_when(|world, records| {
                 asks_again(records) && is_served(world, C1, 1) && leads(world, S1) && !has_cuts(world)
-            },
-            options: no_or_yes,
-            decided: |world, _| (!leads(world, S1)).then_some(1),
-            horizon: Micros::from_ms(100),
-            otherwise: 0,
-        },
+            })
+            .options(no_or_yes)
+            .answer(|world, _| (!leads(world, S1)).then_some(YES))
+            .within(Micros::from_ms(100))
+            .otherwise(NO),
     ]
 }
 

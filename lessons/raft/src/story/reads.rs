@@ -15,7 +15,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, track};
+use kit::{Question, ask, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "reads",
@@ -47,39 +47,40 @@ const CARDS: &[Card] = &[
     Card::new("reads-silent", |world, _| rounds_waited(world) > Some(0))
         .act(|world| request(world, (C1, 3), S1, READ))
         .pins(|seen| {
-            vec![seen.fact(S1, "read"), border(seen, S1, S5), seen.at_end(Subject::Cells(vec![(S1, 2), (S2, 4)]))]
+            vec![
+                seen.fact(S1, "read"),
+                border(seen, S1, S5),
+                seen.once_card_reached(Subject::Cells(vec![(S1, 2), (S2, 4)])),
+            ]
         }),
     Card::new("reads-deposed", |world, _| store(world, &[S1], 4, 2))
         .act(ensure_healed)
         .pins(|seen| vec![seen.facts(&[S1, S2], "term"), cells(seen, &[S1], &[3, 4]), seen.fact(C1, "wish")]),
     Card::new("reads-fresh", |world, _| is_served(world, C1, 3))
         .pins(|seen| vec![question(seen).map(|_| Subject::Cells(vec![(S2, 4)])), seen.fact(C1, "wish")])
-        .replay(given!["variant" = "reads-unconfirmed"], Micros::from_ms(10), read_result),
+        .offer_replay(given!["variant" = "reads-unconfirmed"], read_result)
+        .compare_outcomes_after(Micros::from_ms(10)),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
-        Prediction {
-            id: "first-read",
-            when: |world, _| asked(world, C1) == 2 && leads(world, S1),
-            options: |_| {
+        Question::<Raft>::new("first-read")
+            .asked_when(|world, _| asked(world, C1) == 2 && leads(world, S1))
+            .options(|_| {
                 vec![
                     Text::new("it answers at once", "立即答复"),
                     Text::new("it first asks the other servers", "先询问其他服务器"),
                 ]
-            },
-            decided: |world, _| rounds_waited(world).map(|_| 1),
-            horizon: Micros::from_ms(50),
-            otherwise: 0,
-        },
-        Prediction {
-            id: "lonely-read",
-            when: |world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2),
-            options: |_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")],
-            decided: |world, _| value_read(world).filter(|value| *value <= 2),
-            horizon: Micros::from_ms(300),
-            otherwise: 0,
-        },
+            })
+            .answer(|world, _| rounds_waited(world).map(|_| 1))
+            .within(Micros::from_ms(50))
+            .otherwise(0),
+        Question::<Raft>::new("lonely-read")
+            .asked_when(|world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2))
+            .options(|_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")])
+            .answer(|world, _| value_read(world).filter(|value| *value <= 2))
+            .within(Micros::from_ms(300))
+            .otherwise(0),
     ]
 }
 

@@ -16,7 +16,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{crash, everybody_runs, given, is_awake, no_or_yes, track};
+use kit::{NO, Question, YES, crash, everybody_runs, given, is_awake, no_or_yes, track};
 
 pub const SCRIPT: Script = Script::new(
     "repair",
@@ -54,7 +54,8 @@ const CARDS: &[Card] = &[
     Card::new("repair-refused", |world, _| term_of(world, S1) == 3 && is_quiet(world))
         .act(|world| stand(world, S1, 3))
         .pins(|seen| vec![cells(seen, &[S1], &[3]), cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
-        .replay(given!["variant" = "no-up-to-date-check"], Micros::from_ms(30), fate_of_write),
+        .offer_replay(given!["variant" = "no-up-to-date-check"], fate_of_write)
+        .compare_outcomes_after(Micros::from_ms(30)),
     Card::new("repair-winner", |world, _| leads(world, S4))
         .act(|world| stand(world, S4, 4))
         .pins(|seen| vec![elected(seen, S4).map(|_| Subject::Cells(vec![(S4, 2)])), cells(seen, &[S5], &[3])]),
@@ -66,26 +67,22 @@ const CARDS: &[Card] = &[
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
-        Prediction {
-            id: "longer-log",
-            when: |world, _| {
+        Question::<Raft>::new("longer-log")
+            .asked_when(|world, _| {
                 term_of(world, S1) == 3 && has_role(world, S1, Role::Candidate) && store(world, &[S1], 3, 1)
-            },
-            options: no_or_yes,
-            decided: |world, _| leads(world, S1).then_some(1),
-            horizon: Micros::from_ms(50),
-            otherwise: 0,
-        },
-        Prediction {
-            id: "extra-entry",
-            when: |world, _| follows(world, S1, S4) && store(world, &[S1], 3, 1),
-            options: |_| {
+            })
+            .options(no_or_yes)
+            .answer(|world, _| leads(world, S1).then_some(YES))
+            .within(Micros::from_ms(50))
+            .otherwise(NO),
+        Question::<Raft>::new("extra-entry")
+            .asked_when(|world, _| follows(world, S1, S4) && store(world, &[S1], 3, 1))
+            .options(|_| {
                 vec![Text::new("it stays in their logs", "留在它们的日志中"), Text::new("it is deleted", "被删除")]
-            },
-            decided: |world, _| (!store(world, &[S1], 3, 1)).then_some(1),
-            horizon: Micros::from_ms(100),
-            otherwise: 0,
-        },
+            })
+            .answer(|world, _| (!store(world, &[S1], 3, 1)).then_some(1))
+            .within(Micros::from_ms(100))
+            .otherwise(0),
     ]
 }
 

@@ -13,15 +13,15 @@ use kit::{Memory, answers, mistake, noted, notes, when, when_lasting, when_remem
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Raft>> {
     vec![
-        mistake!("one-leader", "one-leader", [], |world, _| several_lead(world)),
-        mistake!("majority-commits", "break-commit", [], when_remembered(majority_overwritten)),
-        mistake!("longest-log", "longest-log", [], when(shorter_log_wins)),
-        mistake!("crash-loses", "crash-loses", [], when_remembered(read_after_all_crashed)),
-        mistake!("cut-off", "cut-off", [], when_remembered(healthy_leader_deposed)),
-        mistake!("timestamp", "timestamp", [], when_remembered(first_to_ask_loses)),
-        mistake!("heartbeat", "heartbeat", [], when(suspects_a_running_leader)),
-        mistake!("half-cut", "half-cut", ["nodes" = 3], leaders_come_and_go()),
-        mistake!("four-members", "four-members", ["membership" = "on"], when_lasting(Micros::from_s(5), half_of_the_members)),
+        mistake!("one-leader", script: "one-leader", settings: [], |world, _| several_lead(world)),
+        mistake!("majority-commits", script: "break-commit", settings: [], when_remembered(majority_overwritten)),
+        mistake!("longest-log", script: "longest-log", settings: [], when(shorter_log_wins)),
+        mistake!("crash-loses", script: "crash-loses", settings: [], when_remembered(read_after_all_crashed)),
+        mistake!("cut-off", script: "cut-off", settings: [], when_remembered(healthy_leader_deposed)),
+        mistake!("timestamp", script: "timestamp", settings: [], when_remembered(first_to_ask_loses)),
+        mistake!("heartbeat", script: "heartbeat", settings: [], when(suspects_a_running_leader)),
+        mistake!("half-cut", script: "half-cut", settings: ["nodes" = 3], leaders_come_and_go()),
+        mistake!("four-members", script: "four-members", settings: ["membership" = "on"], when_lasting(Micros::from_s(5), half_of_the_members)),
     ]
 }
 

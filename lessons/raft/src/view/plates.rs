@@ -17,21 +17,17 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
     let ids = |from, to| (from..to).map(NodeId);
     if servers > 5 {
         return vec![
-            Zone::new(
-                Form::Ring,
-                ids(0, servers),
-                Spot::new([0.17, 0.0, 1.0, 1.0], 170.0, 2),
-                Spot::new([0.0, 0.0, 1.0, 0.78], 88.0, 1),
-            ),
-            Zone::new(
-                Form::Line,
-                ids(servers, servers + clients),
-                Spot::new([0.0, 0.0, 0.0, 1.0], 116.0, 1),
-                Spot::new([0.0, 1.0, 1.0, 1.0], 110.0, 0),
-            ),
+            Zone::of(Form::Ring, ids(0, servers))
+                .on_laptop(Spot::on_stage().x(0.17..=1.0).y(0.0..=1.0).box_width_px(170.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.78).box_width_px(88.0).box_rows(1)),
+            Zone::of(Form::Line, ids(servers, servers + clients))
+                .on_laptop(Spot::on_stage().x(0.0).y(0.0..=1.0).box_width_px(116.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0)),
         ];
     }
-    let ring = |form, nodes, wide, tall| Zone::new(form, nodes, Spot::new(wide, 200.0, 3), Spot::new(tall, 122.0, 2));
+    let ring = |form, nodes, wide, tall| {
+        Zone::of(form, nodes).on_laptop(Spot::new(wide, 200.0, 3)).on_phone(Spot::new(tall, 122.0, 2))
+    };
     // Below the clients in the corners, a projector must leave room for the logs.
     let side = if clients > 1 { 0.41 } else { 0.33 };
     let mut zones = match servers {
@@ -42,10 +38,10 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
         ],
         _ => vec![ring(Form::Ring, ids(0, servers), [0.05, 0.0, 0.95, 1.0], [0.0, 0.0, 1.0, 1.0])],
     };
-    let spot = |[x, y]: [f64; 2], width| Spot::new([x, y, x, y], width, 1);
+    let spot = |[x, y]: [f64; 2], width| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(1);
     let places = [([0.5, 1.0], [0.5, 1.0]), ([0.0, 0.0], [0.0, 0.0]), ([1.0, 0.0], [1.0, 0.0])];
     for (id, (wide, tall)) in ids(servers, servers + clients).zip(places) {
-        zones.push(Zone::new(Form::Line, [id], spot(wide, 130.0), spot(tall, 84.0)).aside());
+        zones.push(Zone::of(Form::Line, [id]).on_laptop(spot(wide, 130.0)).on_phone(spot(tall, 84.0)).aside());
     }
     zones
 }

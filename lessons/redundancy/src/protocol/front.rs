@@ -14,8 +14,8 @@ const MISSES_MAX: u8 = 3;
 
 /// A request that has no answer yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Open {
-    /// Its job.
     pub job: Job,
     /// The modules whose results have arrived.
     pub done: Vec<NodeId>,

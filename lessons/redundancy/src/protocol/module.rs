@@ -24,8 +24,8 @@ pub enum State {
 
 /// A module.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[allow(missing_docs)]
 pub struct Module {
-    /// Its state.
     pub state: State,
     /// Whether its worker has started. A module that has just yielded still does the jobs that were sent to it.
     pub has_worker: bool,

@@ -6,35 +6,35 @@ use super::{
 use crate::RedundancyLesson as This;
 use crate::parts::{Plant, Step, stopped};
 use crate::protocol::{Cause, Message, Node, Note, Redundancy, Timer};
-use engine::sim::Input;
+use engine::sim::{Input, Micros};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{on_note, question, told, track};
+use kit::{Question, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("repair", track!("Failure and repair", "失效与维修", ["mode" = "repair"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
     Card::new("fresh", on_note!(Note::Served(_)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![Some(Subject::fact(seen.world.protocol().front(), "rule")), Some(of_modules(seen, "life"))]),
     Card::new("wear", |world, _| queued(world) > 0)
         .act(|world| wear_out(world).filter(|_| stopped(world) == 0))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![halted(seen), seen.carrying(|it| *it == Message::Call), shop_fact(seen, "crew")]),
-    Card::new("mended", on_note!(Note::Back)).skimmed().pins(|seen| {
+    Card::new("mended", on_note!(Note::Back)).fast_forward().pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Restore(_))),
             shop_fact(seen, "time"),
-            seen.at_end(of_modules(seen, "share")),
+            seen.once_card_reached(of_modules(seen, "share")),
         ]
     }),
     Card::new("queue", |world, _| is_backlog(world))
         .act(wear_out)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![late(seen, outage(seen)), shop_fact(seen, "crew"), shop_fact(seen, "queue")]),
     Card::new("long-run", serves_again)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![running(seen), front_fact(seen, "figure"), seen.node(seen.world.protocol().front())]),
 ];
 
@@ -64,15 +64,18 @@ fn wear_out(world: &Plant) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
     vec![
-        question("race", on_note!(Note::Halted(Cause::Worn)), yes_or_no, race, 300, 1),
-        question(
-            "first-back",
-            |world, _| is_backlog(world),
-            modules,
-            |world, step| first(world, step, Note::Back),
-            300,
-            0,
-        ),
+        Question::<Redundancy>::new("race")
+            .asked_when(on_note!(Note::Halted(Cause::Worn)))
+            .options(yes_or_no)
+            .answer(race)
+            .within(Micros::from_s(300))
+            .otherwise(1),
+        Question::<Redundancy>::new("first-back")
+            .asked_when(|world, _| is_backlog(world))
+            .options(modules)
+            .answer(|world, step| first(world, step, Note::Back))
+            .within(Micros::from_s(300))
+            .otherwise(0),
     ]
 }
 

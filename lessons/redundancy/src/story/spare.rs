@@ -9,10 +9,10 @@ use crate::chart::OUTAGE;
 use crate::parts::{M1, M2, Plant, Step, count, front, front_time, is_active, lie, runs};
 use crate::protocol::{Cause, HOLLOW, Message, Note, Redundancy, Timer};
 use engine::i18n::Text;
-use engine::sim::{Input, LossReason, MessageFault, NodeFault, NodeId, What};
+use engine::sim::{Input, LossReason, MessageFault, Micros, NodeFault, NodeId, What};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{crashed, everybody_runs, given, on_note, question, restart_somebody, track};
+use kit::{Question, crashed, everybody_runs, given, on_note, restart_somebody, track};
 
 pub const SCRIPT: Script =
     Script::new("spare", track!("A spare takes over", "备机接管", ["mode" = "standby"]), CARDS, questions);
@@ -28,21 +28,22 @@ const CARDS: &[Card] = &[
     Card::new("lost", |_, step| is_dropped(step))
         .act(drop_heartbeat)
         .catching()
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.message(|it| it.lost), seen.node(M2)]),
     Card::new("crash", |world, _| count(world, is_active) == 0)
         .act(crash_active)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![outage(seen), spare_facts(seen, "timer"), spare_facts(seen, "priority")]),
     Card::new("takeover", serves_again)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![active(seen), beat(seen), seen.chart(OUTAGE)])
-        .replay(given!["variant" = "never-promotes"], SPREAD, availability),
+        .offer_replay(given!["variant" = "never-promotes"], availability)
+        .compare_outcomes_after(SPREAD),
     Card::new("return", everybody_runs)
         .act(restart_somebody::<This>)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(M1), seen.fact(M1, "priority"), late(seen, active(seen))]),
-    Card::new("drill", on_note!(Note::Passed(_))).act(drill).skimmed().pins(|seen| {
+    Card::new("drill", on_note!(Note::Passed(_))).act(drill).fast_forward().pins(|seen| {
         vec![
             drill_order(seen),
             seen.noted(|note| *note == Note::TookOver).map(Subject::node),
@@ -51,7 +52,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("hollow", on_note!(Note::Halted(Cause::Broken)))
         .act(drill_hollow)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![drill_order(seen), failure(seen), halted(seen)]),
 ];
 
@@ -112,15 +113,18 @@ fn drill_hollow(world: &Plant) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
     vec![
-        question("when", |world, step| crashed(step) && count(world, is_active) == 0, delays, delay, 45, 2),
-        question(
-            "who",
-            |world, _| has_failed(world) && count(world, is_active) == 0,
-            modules,
-            |world, step| first(world, step, Note::TookOver),
-            80,
-            0,
-        ),
+        Question::<Redundancy>::new("when")
+            .asked_when(|world, step| crashed(step) && count(world, is_active) == 0)
+            .options(delays)
+            .answer(delay)
+            .within(Micros::from_s(45))
+            .otherwise(2),
+        Question::<Redundancy>::new("who")
+            .asked_when(|world, _| has_failed(world) && count(world, is_active) == 0)
+            .options(modules)
+            .answer(|world, step| first(world, step, Note::TookOver))
+            .within(Micros::from_s(80))
+            .otherwise(0),
     ]
 }
 

@@ -14,7 +14,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, crashed, given, on_note, question, restart_somebody, sent, track};
+use kit::{Question, ask, crashed, given, on_note, restart_somebody, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("two-of-three", track!("Two of three", "三中取二", ["mode" = "together"]), CARDS, questions)
@@ -32,24 +32,25 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![late(seen, results(seen)), success(seen), front_fact(seen, "rule")]),
     Card::new("one", is_masked)
         .act(|world| crash_last(world).filter(|_| stopped(world) == 0))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![down(seen), late(seen, results(seen)), late(seen, success(seen))]),
     Card::new("two", |world, _| !can_serve(world) && has_failed(world))
         .act(crash_last)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![down(seen).filter(|_| !can_serve(seen.world)), late(seen, results(seen)), failure(seen)]),
     Card::new("again", |world, step| stopped(world) == 0 && is_served(step))
         .act(restart_somebody::<This>)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![all_back(seen), front_fact(seen, "service"), seen.chart(OUTAGE)]),
     Card::new("room", on_note!(Note::Halted(Cause::Room(_))))
         .act(trip)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![halted(seen), running(seen), front_fact(seen, "service")])
-        .replay(given!["variant" = "same-room"], SPREAD, availability),
+        .offer_replay(given!["variant" = "same-room"], availability)
+        .compare_outcomes_after(SPREAD),
     Card::new("poison", on_note!(Note::Halted(Cause::Poison(_))))
         .act(poison)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
                 seen.messages(|it| it.to < seen.world.protocol().front() && is_poison(it.payload)),
@@ -57,7 +58,8 @@ const CARDS: &[Card] = &[
                 those(seen, runs).and_then(|ids| seen.facts(&ids, "version")),
             ]
         })
-        .replay(given!["variant" = "same-mistake"], SPREAD, availability),
+        .offer_replay(given!["variant" = "same-mistake"], availability)
+        .compare_outcomes_after(SPREAD),
 ];
 
 fn success(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
@@ -111,22 +113,18 @@ fn poison(world: &Plant) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
     vec![
-        question(
-            "masked",
-            |_, step| crashed(step),
-            yes_or_no,
-            |world, step| serves_again(world, step).then_some(0),
-            3,
-            1,
-        ),
-        question(
-            "survivors",
-            |_, step| sent(step).any(|(_, message)| is_poison(message)),
-            |world| (0..=world.protocol().modules).map(|k| Text::same(k.to_string())).collect(),
-            |world, _| (!has_poison(world)).then(|| count(world, runs).into()),
-            5,
-            0,
-        ),
+        Question::<Redundancy>::new("masked")
+            .asked_when(|_, step| crashed(step))
+            .options(yes_or_no)
+            .answer(|world, step| serves_again(world, step).then_some(0))
+            .within(Micros::from_s(3))
+            .otherwise(1),
+        Question::<Redundancy>::new("survivors")
+            .asked_when(|_, step| sent(step).any(|(_, message)| is_poison(message)))
+            .options(|world| (0..=world.protocol().modules).map(|k| Text::same(k.to_string())).collect())
+            .answer(|world, _| (!has_poison(world)).then(|| count(world, runs).into()))
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 

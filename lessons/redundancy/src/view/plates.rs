@@ -15,32 +15,45 @@ const ROW_MAX: u16 = 3;
 
 /// The front end stands above the modules, with its clients and the workshop beside it.
 pub fn zones(plant: &Redundancy, lang: Lang) -> Vec<Zone> {
-    let line = |ids: &[NodeId], wide, tall| Zone::new(Form::Line, ids.iter().copied(), wide, tall);
-    let spot = |x, y, width, rows| Spot::new([x, y, x, y], width, rows);
+    let line = |ids: &[NodeId], wide, tall| Zone::of(Form::Line, ids.iter().copied()).on_laptop(wide).on_phone(tall);
+    let spot = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
     let mut zones = match plant.wear {
         None => vec![
             line(&[plant.front()], spot(0.5, 0.0, 250.0, 3), spot(0.5, 0.0, 176.0, 3)),
-            line(&plant.clients(), Spot::new([0.0, 0.1, 1.0, 0.1], 140.0, 0), Spot::new([0.0, 0.0, 1.0, 0.0], 74.0, 0))
-                .aside(),
+            line(
+                &plant.clients(),
+                Spot::on_stage().x(0.0..=1.0).y(0.1).box_width_px(140.0),
+                Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(74.0),
+            )
+            .aside(),
         ],
         Some(_) => vec![
             line(&[plant.front()], spot(0.45, 0.0, 230.0, 3), spot(0.0, 0.22, 172.0, 3)),
             line(
                 &plant.clients(),
-                Spot::new([0.0, 0.0, 0.0, 0.23], 140.0, 0),
-                Spot::new([0.0, 0.0, 0.5, 0.0], 115.0, 0),
+                Spot::on_stage().x(0.0).y(0.0..=0.23).box_width_px(140.0),
+                Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(115.0),
             ),
             line(&[plant.workshop()], spot(1.0, 0.0, 230.0, 3), spot(1.0, 0.22, 172.0, 3)),
         ],
     };
     let all: Vec<NodeId> = plant.module_ids().collect();
     let x = |place: u16| if plant.modules > 1 { f64::from(place) / f64::from(plant.modules - 1) } else { 0.5 };
-    let row = |first, last, width, rows| Spot::new([x(first), 1.0, x(last), 1.0], width, rows);
+    let row =
+        |first, last, width, rows| Spot::on_stage().x(x(first)..=x(last)).y(1.0).box_width_px(width).box_rows(rows);
     if plant.modules > ROW_MAX {
         let half = plant.modules / 2;
         let (upper, lower) = all.split_at(half.into());
-        zones.push(line(upper, row(0, half - 1, 130.0, 3), Spot::new([0.0, 0.68, 1.0, 0.68], 110.0, 1)));
-        zones.push(line(lower, row(half, plant.modules - 1, 130.0, 3), Spot::new([0.0, 1.0, 1.0, 1.0], 110.0, 1)));
+        zones.push(line(
+            upper,
+            row(0, half - 1, 130.0, 3),
+            Spot::on_stage().x(0.0..=1.0).y(0.68).box_width_px(110.0).box_rows(1),
+        ));
+        zones.push(line(
+            lower,
+            row(half, plant.modules - 1, 130.0, 3),
+            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0).box_rows(1),
+        ));
     } else if plant.is_standby || plant.wear.is_some() {
         let last = plant.modules - 1;
         zones.push(line(&all, row(0, last, 200.0, 3), row(0, last, 115.0, 3)));

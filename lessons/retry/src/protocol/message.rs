@@ -68,6 +68,7 @@ pub enum Outcome {
 
 /// One attempt of a request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Call {
     /// The client and its request number, used to match the answer to the call.
     pub id: Key,
@@ -75,7 +76,6 @@ pub struct Call {
     pub attempt: u32,
     /// The idempotency key, if the client sends one: the same for every attempt of one request.
     pub key: Option<Key>,
-    /// The request.
     pub request: Request,
 }
 
@@ -103,6 +103,7 @@ pub enum Answer {
 
 /// The messages between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// A client or the backup calls the service, or a client calls the backup.
     Call(Call),
@@ -112,14 +113,12 @@ pub enum Message {
         id: Key,
         /// The attempt that is answered.
         attempt: u32,
-        /// The answer.
         answer: Answer,
     },
     /// A client reports to the operator a request that the service did not carry out.
     Report {
         /// The request.
         id: Key,
-        /// The outcome.
         outcome: Outcome,
     },
     /// The operator's log has it.
@@ -154,12 +153,12 @@ pub enum Timer {
 
 /// Something worth telling.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// No answer came in time. The client cannot tell whether the request or the reply was lost.
     TimedOut {
         /// The client's number for the request.
         sequence: u64,
-        /// The attempt.
         attempt: u32,
     },
     /// The service was too busy.
@@ -255,10 +254,10 @@ pub enum Note {
 
 /// The operator's record of a request.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct LogEntry {
     /// The request.
     pub id: Key,
-    /// The outcome.
     pub outcome: Outcome,
     /// When it was written down, in microseconds of the operator's clock.
     pub at_us: i64,

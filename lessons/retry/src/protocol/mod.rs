@@ -120,6 +120,7 @@ impl Variant {
 
 /// The kind of a client's retry budget.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub enum BudgetRule {
     /// None.
     None,
@@ -137,7 +138,6 @@ pub enum BudgetRule {
         permille: u32,
         /// Retries a second that are allowed in any case.
         floor_per_s: u32,
-        /// The window.
         window: Micros,
     },
 }

@@ -12,7 +12,7 @@ use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Setting, ask, given, noted, track};
+use kit::{Question, Setting, ask, given, noted, track};
 
 pub const SCRIPT: Script =
     Script::new("jitter", track!("Everybody retries at once", "大家同时重试", [JITTER;]), CARDS, questions)
@@ -40,7 +40,7 @@ const JITTER: &[Setting] = given![
 const CARDS: &[Card] = &[
     Card::new("burst", all_ask)
         .act(fix_latency)
-        .pins(|seen| vec![seen.at_end(all_clients(seen)), seen.fact(SERVICE, "room")]),
+        .pins(|seen| vec![seen.once_card_reached(all_clients(seen)), seen.fact(SERVICE, "room")]),
     Card::new("no-room", all_arrived).pins(|seen| vec![seen.fact(SERVICE, "room"), seen.carrying(is_refusal)]),
     Card::new("own-wait", all_refusals_heard).pins(|seen| short_and_long_wait(seen, |op| op.stage == Stage::Waiting)),
     Card::new("spread-out", half_charged).pins(|seen| {
@@ -49,8 +49,9 @@ const CARDS: &[Card] = &[
         pins
     }),
     Card::new("all-paid", all_done)
-        .pins(|seen| vec![seen.at_end(all_clients(seen)), seen.fact(SERVICE, "charges")])
-        .replay(given!["jitter" = "none"], Micros::from_s(2), totals),
+        .pins(|seen| vec![seen.once_card_reached(all_clients(seen)), seen.fact(SERVICE, "charges")])
+        .offer_replay(given!["jitter" = "none"], totals)
+        .compare_outcomes_after(Micros::from_s(2)),
 ];
 
 /// Whether the parameter `story` names this story.
@@ -132,20 +133,18 @@ fn how_many(
     when: fn(&World<Retry>, &[Record<Retry>]) -> bool,
     decided: fn(&World<Retry>, &[Record<Retry>]) -> Option<usize>,
 ) -> Prediction<Retry> {
-    Prediction {
-        id,
-        when,
-        options: |_| {
+    Question::<Retry>::new(id)
+        .asked_when(when)
+        .options(|_| {
             vec![
                 Text::new("only a few", "只有少数"),
                 Text::new("most, but not all", "大多数，但不是全部"),
                 Text::new("all of them", "全部"),
             ]
-        },
-        decided,
-        horizon: Micros::from_s(4),
-        otherwise: 0,
-    }
+        })
+        .answer(decided)
+        .within(Micros::from_s(4))
+        .otherwise(0)
 }
 
 fn option(failed: u64, all: u64) -> usize {

@@ -10,7 +10,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Catch, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{answers, ask, given, noted, on_note, track};
+use kit::{Question, answers, ask, given, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "lost",
@@ -38,7 +38,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![Some(Subject::fact(SERVICE, "charges")), seen.message(|it| it.lost), timer(seen)]),
     Card::new("known-key", on_note!(Note::KnownKey { .. }))
         .pins(|seen| vec![latest_call(seen), seen.fact(SERVICE, "keys"), seen.between(SERVICE, FIRST_CLIENT)])
-        .replay(given!["variant" = "no-key"], Micros::ZERO, times_charged),
+        .offer_replay(given!["variant" = "no-key"], times_charged),
     Card::new("crash", service_crashed)
         .act(crash)
         .pins(|seen| vec![seen.node(SERVICE), seen.fact(SERVICE, "keys"), seen.node(FIRST_CLIENT)]),
@@ -53,7 +53,7 @@ const CARDS: &[Card] = &[
         let settled = seen.noted(|note| matches!(note, Note::Settled { .. }));
         vec![
             settled.map(|_| Subject::fact(SERVICE, "keys")).or(seen.fact(SERVICE, "keys")),
-            seen.between(SERVICE, FIRST_CLIENT).and_then(|it| seen.at_end(it)),
+            seen.between(SERVICE, FIRST_CLIENT).and_then(|it| seen.once_card_reached(it)),
             seen.fact(FIRST_CLIENT, "breaker"),
         ]
     }),
@@ -159,19 +159,17 @@ fn charged_or_over(_: &World<Retry>, records: &[Record<Retry>]) -> Option<usize>
 }
 
 fn after_lost_request() -> Prediction<Retry> {
-    Prediction {
-        id: "after-lost-request",
-        when: call_lost,
-        options: |_| {
+    Question::<Retry>::new("after-lost-request")
+        .asked_when(call_lost)
+        .options(|_| {
             vec![
                 Text::new("the customer is charged, once", "客户会被扣款，一次"),
                 Text::new("nothing is ever charged", "永远不会扣款"),
             ]
-        },
-        decided: charged_or_over,
-        horizon: Micros::from_s(10),
-        otherwise: 1,
-    }
+        })
+        .answer(charged_or_over)
+        .within(Micros::from_s(10))
+        .otherwise(1)
 }
 
 fn after_lost_reply() -> Prediction<Retry> {
@@ -192,29 +190,27 @@ fn after_lost_reply() -> Prediction<Retry> {
 }
 
 fn while_down() -> Prediction<Retry> {
-    Prediction {
-        id: "while-down",
-        when: |world, records| {
+    Question::<Retry>::new("while-down")
+        .asked_when(|world, records| {
             let timed_out = noted(records, |_, note| matches!(note, Note::TimedOut { .. }));
             timed_out && world.node(SERVICE).is_none()
-        },
-        options: |_| {
+        })
+        .options(|_| {
             vec![
                 Text::new("“charged”", "“已扣款”"),
                 Text::new("“accepted, will be charged”", "“已受理，稍后扣款”"),
                 Text::new("“failed”", "“失败”"),
             ]
-        },
-        decided: |_, records| {
+        })
+        .answer(|_, records| {
             Some(match replied(records)? {
                 Some(Reply::Paid { .. } | Reply::Price { .. }) => 0,
                 Some(Reply::Accepted) => 1,
                 Some(Reply::Failed { .. }) | None => 2,
             })
-        },
-        horizon: Micros::from_s(10),
-        otherwise: 2,
-    }
+        })
+        .within(Micros::from_s(10))
+        .otherwise(2)
 }
 
 /// A reply is lost, and the client asks again, with a key or without one.

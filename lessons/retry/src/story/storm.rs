@@ -14,7 +14,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, noted, on_note, told, track};
+use kit::{Question, given, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("storm", track!("The retry storm", "重试风暴", [STORM; "story" = "usual"]), CARDS, questions)
@@ -23,15 +23,15 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("load", is_warm)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.chart(OFFERED), seen.chart(CAPACITY), seen.chart(GOODPUT)]),
     Card::new("pause", service_paused)
         .act(|_| Some(Input::node(SERVICE, NodeFault::Pause)))
         .pins(|seen| vec![seen.node(SERVICE), budget_of_a_caller(seen)]),
-    Card::new("many-retries", on_note!(Note::WillRetry { .. })).skimmed().pins(|seen| {
+    Card::new("many-retries", on_note!(Note::WillRetry { .. })).fast_forward().pins(|seen| {
         vec![Some(Subject::fact(SERVICE, "queue")), budget_of(seen, |note| matches!(note, Note::WillRetry { .. }))]
     }),
-    Card::new("budget", on_note!(Note::StoppedTrying { why: Why::Budget, .. })).skimmed().pins(|seen| {
+    Card::new("budget", on_note!(Note::StoppedTrying { why: Why::Budget, .. })).fast_forward().pins(|seen| {
         let spent = budget_of(seen, |note| matches!(note, Note::StoppedTrying { why: Why::Budget, .. }));
         vec![spent, seen.fact(SERVICE, "queue")]
     }),
@@ -39,9 +39,9 @@ const CARDS: &[Card] = &[
         .act(|_| Some(Input::node(SERVICE, NodeFault::Resume)))
         .pins(|seen| vec![seen.fact(SERVICE, "goodput"), seen.fact(SERVICE, "stale")]),
     Card::new("well-again", is_well)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.chart(OFFERED), seen.chart(QUEUE), seen.fact(SERVICE, "goodput")])
-        .replay(given!["variant" = "no-budget"], Micros::ZERO, answers_and_queue),
+        .offer_replay(given!["variant" = "no-budget"], answers_and_queue),
 ];
 
 /// Unless a story is named, many clients that ask by themselves make it the storm.
@@ -58,7 +58,7 @@ fn budget_of(seen: &Seen<'_, Retry>, is: fn(&Note) -> bool) -> Option<Subject> {
 fn budget_of_a_caller(seen: &Seen<'_, Retry>) -> Option<Subject> {
     let is_calling = |id: &_| seen.world.node(*id).and_then(Node::client).is_some_and(|it| !it.ops.is_empty());
     let caller = seen.world.protocol().client_ids().find(is_calling);
-    seen.at_end(caller.map_or(all_clients(seen), |id| Subject::fact(id, "budget")))
+    seen.once_card_reached(caller.map_or(all_clients(seen), |id| Subject::fact(id, "budget")))
 }
 
 fn answers_and_queue(world: &World<Retry>, lang: Lang) -> String {
@@ -91,22 +91,21 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
 }
 
 fn who_stops_first() -> Prediction<Retry> {
-    Prediction {
-        id: "who-stops-first",
-        when: |world, records| {
+    Question::<Retry>::new("who-stops-first")
+        .asked_when(|world, records| {
             let retries = noted(records, |_, note| matches!(note, Note::WillRetry { .. }));
             let slot = world.slot(SERVICE);
             retries && slot.is_some_and(|slot| matches!(slot.power, Power::Paused(_)))
-        },
-        options: |_| {
+        })
+        .options(|_| {
             vec![
                 Text::new("the attempts run out", "尝试次数先用完"),
                 Text::new("the retry budget is spent", "重试预算先用完"),
                 Text::new("the deadline is too near", "截止时间先到"),
                 Text::new("the breaker opens", "断路器先断开"),
             ]
-        },
-        decided: |_, records| {
+        })
+        .answer(|_, records| {
             told(records, |_, note| match note {
                 Note::StoppedTrying { why, .. } => Some(match why {
                     Why::Attempts => 0,
@@ -116,10 +115,9 @@ fn who_stops_first() -> Prediction<Retry> {
                 }),
                 _ => None,
             })
-        },
-        horizon: Micros::from_s(10),
-        otherwise: 0,
-    }
+        })
+        .within(Micros::from_s(10))
+        .otherwise(0)
 }
 
 fn does_it_recover() -> Prediction<Retry> {

@@ -5,7 +5,7 @@ use crate::protocol::{Node, Retry};
 use engine::i18n::Lang;
 use engine::sim::World;
 use kit::session::ViewRow;
-use kit::{joined, row};
+use kit::{joined, memory_row};
 
 /// The counts of each client that is up.
 pub fn each(world: &World<Retry>) -> impl Iterator<Item = &Stats> {
@@ -46,6 +46,6 @@ pub fn rows(world: &World<Retry>, lang: Lang) -> Vec<ViewRow> {
         (lang.pick("latency p50, p90, p99", "延迟 p50、p90、p99"), latency),
         (lang.pick("goodput, each of the last 10 s", "有效吞吐量（最近 10 秒）"), goodput.join(" ")),
     ]
-    .map(|(name, value)| row(name, value, false))
+    .map(|(name, value)| memory_row(name, value))
     .into()
 }

@@ -18,46 +18,33 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
     let all = (0..clients).map(|k| NodeId(FIRST_CLIENT.0 + k));
     let is_crowd = clients > DETAILED_MAX;
     let clients = match clients {
-        1 => Zone::new(
-            Form::Line,
-            all,
-            Spot::new([0.0, 0.5, 0.0, 0.5], 240.0, 3).large(),
-            Spot::new([0.5, 0.0, 0.5, 0.0], 360.0, 2),
-        ),
-        2..=4 => Zone::new(
-            Form::Line,
-            all,
-            Spot::new([0.0, 0.0, 0.0, 1.0], 230.0, 2),
-            Spot::new([0.0, 0.0, 1.0, 0.0], 170.0, 2),
-        ),
-        _ if !is_crowd => Zone::new(
-            Form::Grid,
-            all,
-            Spot::new([0.0, 0.0, 0.2, 1.0], 130.0, 1),
-            Spot::new([0.0, 0.0, 1.0, 0.2], 84.0, 0),
-        ),
-        _ => Zone::new(Form::Grid, all, Spot::dots([0.0, 0.0, 0.2, 1.0]), Spot::dots([0.0, 0.0, 1.0, 0.16]))
+        1 => Zone::of(Form::Line, all)
+            .on_laptop(Spot::on_stage().x(0.0).y(0.5).box_width_px(240.0).box_rows(3).large())
+            .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(360.0).box_rows(2)),
+        2..=4 => Zone::of(Form::Line, all)
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0..=1.0).box_width_px(230.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(170.0).box_rows(2)),
+        _ if !is_crowd => Zone::of(Form::Grid, all)
+            .on_laptop(Spot::on_stage().x(0.0..=0.2).y(0.0..=1.0).box_width_px(130.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.2).box_width_px(84.0)),
+        _ => Zone::of(Form::Grid, all)
+            .on_laptop(Spot::on_stage().x(0.0..=0.2).y(0.0..=1.0))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.16))
             .captioned(lang.pick("Clients", "客户端")),
     };
     let x = if is_crowd { 1.0 } else { 0.5 };
     let beside = |id, y, tall_x| {
-        Zone::new(
-            Form::Line,
-            [id],
-            Spot::new([x, y, x, y], 190.0, 1),
-            Spot::new([tall_x, 0.48, tall_x, 0.48], 128.0, 1),
-        )
+        Zone::of(Form::Line, [id])
+            .on_laptop(Spot::on_stage().x(x).y(y).box_width_px(190.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(tall_x).y(0.48).box_width_px(128.0).box_rows(1))
     };
     vec![
         clients,
         beside(OPERATOR, 0.0, 0.0).introduced_later(),
         beside(BACKUP, 1.0, 1.0).introduced_later(),
-        Zone::new(
-            Form::Line,
-            [SERVICE],
-            Spot::new([1.0, 0.5, 1.0, 0.5], 260.0, rows).large(),
-            Spot::new([0.5, 1.0, 0.5, 1.0], 360.0, rows),
-        ),
+        Zone::of(Form::Line, [SERVICE])
+            .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(260.0).box_rows(rows).large())
+            .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(360.0).box_rows(rows)),
     ]
 }
 

@@ -28,12 +28,12 @@ impl Default for Wanted {
 
 /// One placement of a replica.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Instance {
     /// The index of its host.
     pub host: u8,
     /// The version of the plan that created it.
     pub uid: u32,
-    /// Its image.
     pub image: u8,
     /// Whether it should run. A stop is final.
     pub run: bool,

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Lie, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, is_down, noted, on_note, question, told, track};
+use kit::{Question, given, is_down, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("probes", track!("Probes and restarts", "探针与重启", ["mode" = "probes"]), CARDS, questions);
@@ -23,14 +23,14 @@ const CARDS: &[Card] = &[
     }),
     Card::new("unready", |world, _| is_first_slow(world) && !first_serves(world))
         .act(|world| fault(world, FIRST, NodeFault::Slow(world.protocol().probing.timeout)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(FIRST, "probes"), seen.node(FIRST), seen.fact(balancer(seen), "ready")]),
     Card::new("killed", on_note!(Note::Kills(FIRST, Cause::Liveness)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(FIRST, "probes"), sent_by(seen, kubelet(seen), is_kill), seen.node(FIRST)]),
     Card::new("back", |world, _| all_serve(world))
         .act(|world| fault(world, FIRST, NodeFault::Slow(Micros::ZERO)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
                 starts(seen),
@@ -40,20 +40,21 @@ const CARDS: &[Card] = &[
         }),
     Card::new("loop", |world, _| looping(world) > 0)
         .act(|world| fault(world, FIRST, NodeFault::Lie(CRASHES)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![sent_by(seen, FIRST, is_exit).map(|_| Subject::node(FIRST)), starts(seen), seen.fact(FIRST, "pauses")]
         })
-        .replay(given!["variant" = "no-backoff"], Micros::from_s(3), count_of_starts),
+        .offer_replay(given!["variant" = "no-backoff"], count_of_starts)
+        .compare_outcomes_after(Micros::from_s(3)),
     Card::new("fixed", |world, _| all_serve(world))
         .act(|world| fault(world, FIRST, NodeFault::Lie(Lie(0))))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![Some(Subject::fact(FIRST, "pauses")), sent_by(seen, FIRST, |it| matches!(it, Message::Started(_)))]
         }),
     Card::new("outage", |world, _| is_down(world, world.protocol().database()) && in_service(world) == 0)
         .act(|world| fault(world, world.protocol().database(), NodeFault::Crash))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             let out_of_service = (0..seen.world.protocol().workers).map(NodeId).chain([balancer(seen)]);
             vec![
@@ -64,7 +65,7 @@ const CARDS: &[Card] = &[
         }),
     Card::new("restored", |world, _| all_serve(world))
         .act(|world| fault(world, world.protocol().database(), NodeFault::Restart))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
                 Some(Subject::node(database(seen))),
@@ -133,48 +134,42 @@ fn is_herd(world: &System) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
-        question(
-            "first-sign",
-            |world, _| is_first_slow(world) && first_serves(world),
-            |_| {
+        Question::<Healing>::new("first-sign")
+            .asked_when(|world, _| is_first_slow(world) && first_serves(world))
+            .options(|_| {
                 vec![
                     Text::new("P1 is taken out of service", "P1 不再接收请求"),
                     Text::new("P1 is killed", "P1 被终止"),
                     Text::new("nothing", "什么也不发生"),
                 ]
-            },
-            |world, records| {
+            })
+            .answer(|world, records| {
                 told(records, |_, note| matches!(note, Note::Kills(FIRST, _)).then_some(1))
                     .or((!first_serves(world)).then_some(0))
-            },
-            30,
-            2,
-        ),
-        question(
-            "when-next",
-            |world, _| record(world, FIRST).is_some_and(|child| child.failures == 5),
-            |_| {
+            })
+            .within(Micros::from_s(30))
+            .otherwise(2),
+        Question::<Healing>::new("when-next")
+            .asked_when(|world, _| record(world, FIRST).is_some_and(|child| child.failures == 5))
+            .options(|_| {
                 vec![
                     Text::new("at once", "立即"),
                     Text::new("within 8 seconds", "8 秒之内"),
                     Text::new("later", "更晚"),
                 ]
-            },
-            |world, records| {
+            })
+            .answer(|world, records| {
                 let pause = record(world, FIRST)?.pause;
                 noted(records, |_, note| *note == Note::Starts(FIRST))
                     .then_some(usize::from(pause > Micros::ZERO) + usize::from(pause > Micros::from_s(8)))
-            },
-            30,
-            2,
-        ),
-        question(
-            "how-many",
-            |world, _| is_down(world, world.protocol().database()),
-            |_| vec![Text::new("none", "一个也没有"), Text::new("some or all", "部分或全部")],
-            |_, records| told(records, |_, note| matches!(note, Note::Kills(..)).then_some(1)),
-            10,
-            0,
-        ),
+            })
+            .within(Micros::from_s(30))
+            .otherwise(2),
+        Question::<Healing>::new("how-many")
+            .asked_when(|world, _| is_down(world, world.protocol().database()))
+            .options(|_| vec![Text::new("none", "一个也没有"), Text::new("some or all", "部分或全部")])
+            .answer(|_, records| told(records, |_, note| matches!(note, Note::Kills(..)).then_some(1)))
+            .within(Micros::from_s(10))
+            .otherwise(0),
     ]
 }

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{given, inputs, is_down, on_note, question, restarted, sent, told, track};
+use kit::{Question, given, inputs, is_down, on_note, restarted, sent, told, track};
 
 pub const SCRIPT: Script =
     Script::new("reconciliation", track!("Reconciliation", "调谐", ["mode" = "reconcile"]), CARDS, questions);
@@ -18,7 +18,9 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![wanted(), Some(running()), seen.carrying(|it| matches!(it, Message::Propose(_)))]),
     Card::new("running", |world, _| is_reconciled(world) && world.check(&Input::node(R2, NodeFault::Resume)).is_ok())
         .act(|world| fault(world, R2, NodeFault::Pause))
-        .pins(|seen| vec![planned(seen).or(seen.fact(STORE, "plan")), seen.at_end(running()), seen.node(R2)]),
+        .pins(|seen| {
+            vec![planned(seen).or(seen.fact(STORE, "plan")), seen.once_card_reached(running()), seen.node(R2)]
+        }),
     Card::new("scaled", |world, _| store(world).wanted.replicas == 1 && is_reconciled(world))
         .act(|world| request(world, store(world).wanted.replicas != 1, STORE, Request::Scale(1)))
         .pins(|seen| vec![wanted(), planned(seen), stops(seen, SECOND)]),
@@ -29,7 +31,7 @@ const CARDS: &[Card] = &[
     Card::new("frozen", |world, _| freeze(world).is_none()).act(freeze).pins(|seen| {
         vec![
             Some(Subject::Nodes(CACHES.to_vec())),
-            seen.at_end(Subject::Link(STORE, CACHES[1])),
+            seen.once_card_reached(Subject::Link(STORE, CACHES[1])),
             seen.fact(CACHES[1], "plan"),
         ]
     }),
@@ -44,7 +46,7 @@ const CARDS: &[Card] = &[
     Card::new("waits", on_note!(Note::Ignored(_)))
         .act(|world| fault(world, FIRST, NodeFault::Restart))
         .pins(|seen| vec![seen.between(CACHES[1], FIRST), seen.fact(FIRST, "plan"), x_runs(seen)])
-        .replay(given!["variant" = "older-version"], Micros::ZERO, copies_of_x),
+        .offer_replay(given!["variant" = "older-version"], copies_of_x),
 ];
 
 const R2: NodeId = CONTROLLERS[1];
@@ -85,38 +87,34 @@ fn freeze(world: &System) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
-        question(
-            "whose-plan",
-            |_, records| inputs(records).any(|input| *input == Input::node(R2, NodeFault::Resume)),
-            |_| {
+        Question::<Healing>::new("whose-plan")
+            .asked_when(|_, records| inputs(records).any(|input| *input == Input::node(R2, NodeFault::Resume)))
+            .options(|_| {
                 vec![
                     Text::new("its plan is accepted", "它的计划被接受"),
                     Text::new("its plan is rejected", "它的计划被拒绝"),
                     Text::new("it proposes nothing", "它不提交计划"),
                 ]
-            },
-            |_, records| {
+            })
+            .answer(|_, records| {
                 told(records, |_, note| match *note {
                     Note::Accepted(R2) => Some(0),
                     Note::Rejected(R2) => Some(1),
                     _ => None,
                 })
-            },
-            30,
-            2,
-        ),
-        question(
-            "old-plan",
-            |world, records| restarted(world, records) && records[0].node() == Some(FIRST),
-            |_| {
+            })
+            .within(Micros::from_s(30))
+            .otherwise(2),
+        Question::<Healing>::new("old-plan")
+            .asked_when(|world, records| restarted(world, records) && records[0].node() == Some(FIRST))
+            .options(|_| {
                 vec![
                     Text::new("it obeys that plan", "执行那份计划"),
                     Text::new("it waits for a newer plan", "等待更新的计划"),
                 ]
-            },
-            |world, _| hosts(world).next()?.1.obeyed.map(|_| 0),
-            5,
-            1,
-        ),
+            })
+            .answer(|world, _| hosts(world).next()?.1.obeyed.map(|_| 0))
+            .within(Micros::from_s(5))
+            .otherwise(1),
     ]
 }

@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen, short};
-use kit::{given, is_awake, noted, on_note, question, told, track};
+use kit::{Question, given, is_awake, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("supervisors", track!("Supervisors", "监督树", ["mode" = "supervisor"]), CARDS, questions)
@@ -51,7 +51,8 @@ const CARDS: &[Card] = &[
                 seen.fact(SECOND, "calls"),
             ]
         })
-        .replay(given!["variant" = "never-gives-up"], Micros::from_s(2), fate_of_calls),
+        .offer_replay(given!["variant" = "never-gives-up"], fate_of_calls)
+        .compare_outcomes_after(Micros::from_s(2)),
     Card::new("strategy", |world, _| strategy(world) == Strategy::RestForOne)
         .act(|world| request(world, true, S1, Request::Strategy(Strategy::RestForOne)))
         .pins(|seen| vec![seen.fact(SECOND, "calls"), seen.fact(S1, "strategy"), seen.fact(S1, "covers")]),
@@ -64,12 +65,12 @@ const CARDS: &[Card] = &[
     }),
     Card::new("root-down", |world, _| is_root_down(world))
         .act(|world| fault(world, FIRST, NodeFault::Lie(CRASHES)))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
                 sent_by(seen, FIRST, is_exit).map(|_| Subject::node(FIRST)),
                 used_up(seen, ROOT),
-                seen.at_end(Subject::Nodes((0..=ROOT.0).rev().map(NodeId).collect())),
+                seen.once_card_reached(Subject::Nodes((0..=ROOT.0).rev().map(NodeId).collect())),
             ]
         }),
 ];
@@ -106,40 +107,38 @@ fn exit(world: &System) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
-        question(
-            "gives-up",
-            |world, records| has_restarted(world, records) == Some(true),
-            |_| vec![Text::new("S1 restarts W1", "S1 重启 W1"), Text::new("S1 gives up", "S1 放弃")],
-            |_, records| {
+        Question::<Healing>::new("gives-up")
+            .asked_when(|world, records| has_restarted(world, records) == Some(true))
+            .options(|_| vec![Text::new("S1 restarts W1", "S1 重启 W1"), Text::new("S1 gives up", "S1 放弃")])
+            .answer(|_, records| {
                 told(records, |_, note| match note {
                     Note::Starts(FIRST) => Some(0),
                     Note::GivesUp => Some(1),
                     _ => None,
                 })
-            },
-            30,
-            0,
-        ),
-        question(
-            "who-restarts",
-            |world, records| has_restarted(world, records) == Some(false) && strategy(world) == Strategy::RestForOne,
-            |_| {
+            })
+            .within(Micros::from_s(30))
+            .otherwise(0),
+        Question::<Healing>::new("who-restarts")
+            .asked_when(|world, records| {
+                has_restarted(world, records) == Some(false) && strategy(world) == Strategy::RestForOne
+            })
+            .options(|_| {
                 vec![
                     Text::new("only W1", "只有 W1"),
                     Text::new("W1, W2 and W3", "W1、W2 和 W3"),
                     Text::new("all four workers", "全部四个工作进程"),
                 ]
-            },
-            |_, records| {
+            })
+            .answer(|_, records| {
                 told(records, |node, note| match note {
                     Note::Starts(FIRST) => Some(0),
                     Note::Kills(..) => Some(if node == S1 { 1 } else { 2 }),
                     _ => None,
                 })
-            },
-            30,
-            0,
-        ),
+            })
+            .within(Micros::from_s(30))
+            .otherwise(0),
     ]
 }
 

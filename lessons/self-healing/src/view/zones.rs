@@ -11,8 +11,8 @@ use kit::scene::{Form, Spot, Zone};
 type Seat = (f64, f64, f64, u8);
 
 fn alone(id: NodeId, wide: Seat, tall: Seat) -> Zone {
-    let spot = |(x, y, width, rows): Seat| Spot::new([x, y, x, y], width, rows);
-    Zone::new(Form::Line, [id], spot(wide), spot(tall))
+    let spot = |(x, y, width, rows): Seat| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    Zone::of(Form::Line, [id]).on_laptop(spot(wide)).on_phone(spot(tall))
 }
 
 pub fn zones(healing: &Healing, lang: Lang) -> Vec<Zone> {
@@ -42,26 +42,25 @@ pub fn zones(healing: &Healing, lang: Lang) -> Vec<Zone> {
             alone(CONTROLLERS[1], (1.0, 0.07, 124.0, 0), (1.0, 0.0, 68.0, 0)),
             alone(CACHES[0], (0.0, 0.46, 200.0, 1), (0.0, 0.52, 146.0, 1)),
             alone(CACHES[1], (1.0, 0.46, 200.0, 1), (1.0, 0.52, 146.0, 1)),
-            Zone::new(
-                Form::Line,
-                (0..STORE.0).map(NodeId),
-                Spot::new([0.1, 1.0, 0.9, 1.0], 190.0, 2),
-                Spot::new([0.0, 1.0, 1.0, 1.0], 114.0, 2),
-            ),
+            Zone::of(Form::Line, (0..STORE.0).map(NodeId))
+                .on_laptop(Spot::on_stage().x(0.1..=0.9).y(1.0).box_width_px(190.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(114.0).box_rows(2)),
         ],
     }
 }
 
 fn workers(count: u16, lang: Lang) -> Vec<Zone> {
     let all = (0..count).map(NodeId);
-    let row = |width, rows| Spot::new([0.0, 1.0, 1.0, 1.0], width, rows);
+    let row = |width, rows| Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(width).box_rows(rows);
     // On a phone the row reaches into the margins, since "live, unready" needs this width.
-    let across = Spot::new([-0.042, 1.0, 1.042, 1.0], 93.0, 2).stacked();
+    let across = Spot::on_stage().x(-0.042..=1.042).y(1.0).box_width_px(93.0).box_rows(2).stacked();
     match count {
-        ..NAMED_MAX => vec![Zone::new(Form::Line, all, row(210.0, 2), across)],
-        NAMED_MAX => vec![Zone::new(Form::Line, all, row(180.0, 2), row(66.0, 0))],
+        ..NAMED_MAX => vec![Zone::of(Form::Line, all).on_laptop(row(210.0, 2)).on_phone(across)],
+        NAMED_MAX => vec![Zone::of(Form::Line, all).on_laptop(row(180.0, 2)).on_phone(row(66.0, 0))],
         _ => vec![
-            Zone::new(Form::Grid, all, Spot::dots([0.05, 0.8, 0.95, 0.97]), Spot::dots([0.03, 0.72, 0.97, 0.97]))
+            Zone::of(Form::Grid, all)
+                .on_laptop(Spot::on_stage().x(0.05..=0.95).y(0.8..=0.97))
+                .on_phone(Spot::on_stage().x(0.03..=0.97).y(0.72..=0.97))
                 .captioned(lang.pick("Workers", "工作进程")),
         ],
     }

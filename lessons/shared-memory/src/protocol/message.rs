@@ -15,8 +15,8 @@ pub struct Stamp {
 
 /// A value with its stamp.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
+#[allow(missing_docs)]
 pub struct Version {
-    /// The stamp.
     pub stamp: Stamp,
     /// The value; `None` before the first write.
     pub value: Option<Value>,
@@ -24,6 +24,7 @@ pub struct Version {
 
 /// A message between a client and a server. Its kind identifies the phase of the operation.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// Asks a server for its version.
     Query {
@@ -45,7 +46,6 @@ pub enum Message {
         op: u64,
         /// The register.
         key: Key,
-        /// The version.
         version: Version,
     },
     /// Confirms that the server holds that version or a newer one.

@@ -17,7 +17,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, is_down, joined, no_or_yes, on_note, question, running, track};
+use kit::{NO, Question, ask, everybody_runs, given, is_down, joined, no_or_yes, on_note, running, track};
 
 pub const SCRIPT: Script =
     Script::new("one-writer", track!("One writer", "单写者", ["mode" = "one"]), CARDS, questions)
@@ -30,23 +30,27 @@ const CARDS: &[Card] = &[
     }),
     Card::new("store", on_note!(Note::Stamped(..))).act(write_past_one).pins(|seen| {
         let (c1, last) = (writer(seen.world), last_server(seen.world));
-        vec![seen.fact(c1, "stamp"), stores_past(seen, c1, last), seen.at_end(Subject::Link(c1, last))]
+        vec![seen.fact(c1, "stamp"), stores_past(seen, c1, last), seen.once_card_reached(Subject::Link(c1, last))]
     }),
     Card::new("majority", on_note!(Note::Returned(Command::Put { .. }, _))).pins(|seen| {
         let (c1, last) = (writer(seen.world), last_server(seen.world));
-        vec![seen.messages(|it| it.to == c1 && it.arrived), seen.at_end(Subject::Set(0)), seen.fact(last, "value")]
+        vec![
+            seen.messages(|it| it.to == c1 && it.arrived),
+            seen.once_card_reached(Subject::Set(0)),
+            seen.fact(last, "value"),
+        ]
     }),
     Card::new("query", |_, records| matches!(begun(records), Some((_, READ)))).act(read_past_one).pins(|seen| {
         let c2 = second_client(seen.world);
         vec![
             seen.messages(|it| it.from == c2 && it.to != S1),
-            seen.at_end(Subject::Link(c2, S1)),
-            seen.at_end(Subject::Facts(seen.world.protocol().server_ids().skip(1).collect(), "stamp")),
+            seen.once_card_reached(Subject::Link(c2, S1)),
+            seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().skip(1).collect(), "stamp")),
         ]
     }),
     Card::new("newest", on_note!(Note::Found(..))).pins(|seen| {
         let c2 = second_client(seen.world);
-        vec![seen.at_end(Subject::Set(1)), seen.fact(c2, "stamp"), seen.at_end(Subject::Set(0))]
+        vec![seen.once_card_reached(Subject::Set(1)), seen.fact(c2, "stamp"), seen.once_card_reached(Subject::Set(0))]
     }),
     Card::new("write-back", |world, records| wrote_back(world, records).is_some() || has_read(world, records))
         .act(last_reads)
@@ -72,7 +76,8 @@ const CARDS: &[Card] = &[
             let have = seen.message(|it| (it.from, it.to) == (S1, c2) && matches!(it.payload, Message::Have { .. }));
             vec![have, store(seen, c2, S2), seen.facts(&[S2, S1], "value")]
         })
-        .replay(given!["variant" = "no-write-back"], Micros::from_ms(50), copies_of_second_write),
+        .offer_replay(given!["variant" = "no-write-back"], copies_of_second_write)
+        .compare_outcomes_after(Micros::from_ms(50)),
 ];
 
 fn store(seen: &Seen<'_, Abd>, from: NodeId, to: NodeId) -> Option<Subject> {
@@ -126,31 +131,30 @@ fn write_half(world: &World<Abd>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Abd>> {
     vec![
-        question("which", |world, records| situation(world, records) == Some(Situation::Mixed), ages, age, 5, 2),
-        question(
-            "half-written",
-            |world, records| situation(world, records) == Some(Situation::HalfWritten),
-            ages,
-            age,
-            5,
-            2,
-        ),
-        question(
-            "second-read",
-            |world, records| situation(world, records) == Some(Situation::ReadBefore),
-            ages,
-            age,
-            5,
-            2,
-        ),
-        question(
-            "majority-down",
-            |world, records| situation(world, records) == Some(Situation::MajorityDown),
-            no_or_yes,
-            |_, records| read(records).map(|_| 1),
-            5,
-            0,
-        ),
+        Question::<Abd>::new("which")
+            .asked_when(|world, records| situation(world, records) == Some(Situation::Mixed))
+            .options(ages)
+            .answer(age)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Abd>::new("half-written")
+            .asked_when(|world, records| situation(world, records) == Some(Situation::HalfWritten))
+            .options(ages)
+            .answer(age)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Abd>::new("second-read")
+            .asked_when(|world, records| situation(world, records) == Some(Situation::ReadBefore))
+            .options(ages)
+            .answer(age)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Abd>::new("majority-down")
+            .asked_when(|world, records| situation(world, records) == Some(Situation::MajorityDown))
+            .options(no_or_yes)
+            .answer(|_, records| read(records).map(|_| 1))
+            .within(Micros::from_s(5))
+            .otherwise(NO),
     ]
 }
 

@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::register::FIRST_WRITE;
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{everybody_runs, given, noted, on_note, question, told, track};
+use kit::{Question, everybody_runs, given, noted, on_note, told, track};
 
 pub const SCRIPT: Script =
     Script::new("several-writers", track!("Several writers", "多写者", ["mode" = "several"]), CARDS, questions);
@@ -51,7 +51,8 @@ const CARDS: &[Card] = &[
                 seen.message(|it| it.from == keeper && matches!(it.payload, Message::Stored { .. }) && it.to == c1),
             ]
         })
-        .replay(given!["variant" = "no-compare"], Micros::from_ms(50), copies_of_second_write),
+        .offer_replay(given!["variant" = "no-compare"], copies_of_second_write)
+        .compare_outcomes_after(Micros::from_ms(50)),
     Card::new("agreed", has_read).act(last_reads).pins(|seen| {
         let writers = [writer(seen.world), second_client(seen.world)];
         vec![seen.fact(last_client(seen.world), "value"), seen.facts(&writers, "overlap"), of_servers(seen, "stamp")]
@@ -74,47 +75,43 @@ fn late_write_arrives(_: &World<Abd>, records: &[Record<Abd>]) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Abd>> {
     vec![
-        question(
-            "counter",
-            is_overtaken,
-            |_| {
+        Question::<Abd>::new("counter")
+            .asked_when(is_overtaken)
+            .options(|_| {
                 vec![
                     Text::new("a larger counter than the finished write", "比已完成的写入更大"),
                     Text::new("no larger counter", "不比它大"),
                 ]
-            },
-            |world, records| {
+            })
+            .answer(|world, records| {
                 let (_, key, version) = stamped(records)?;
                 Some(usize::from(version.stamp.counter <= newest(world, key).counter))
-            },
-            5,
-            1,
-        ),
-        question(
-            "late-store",
-            |world, records| {
+            })
+            .within(Micros::from_s(5))
+            .otherwise(1),
+        Question::<Abd>::new("late-store")
+            .asked_when(|world, records| {
                 stamped(records).is_some_and(|(_, key, version)| {
                     let newest = newest(world, key);
                     version.stamp < newest && behind(world, key, newest) == 0
                 })
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("replace their value", "替换自己的值"),
                     Text::new("keep their value, but confirm", "保留自己的值，但仍然确认"),
                     Text::new("send no confirmation", "不予确认"),
                 ]
-            },
-            |_, records| {
+            })
+            .answer(|_, records| {
                 told(records, |_, note| match note {
                     Note::Replaced(..) => Some(0),
                     Note::Overtaken(_) => Some(1),
                     _ => None,
                 })
-            },
-            5,
-            2,
-        ),
+            })
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

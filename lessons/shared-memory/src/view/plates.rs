@@ -14,21 +14,21 @@ use kit::scene::{Fact, Form, Piece, Spot, Tint, Zone};
 pub fn zones(abd: &Abd) -> Vec<Zone> {
     let row = |count: u16, y| {
         let edge = if count > 3 { 0.0 } else { 0.04 };
-        (Spot::new([edge, y, 1.0 - edge, y], 190.0, 2), Spot::new([0.0, y, 1.0, y], 115.0, 2))
+        (
+            Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(190.0).box_rows(2),
+            Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(115.0).box_rows(2),
+        )
     };
     let ((wide, tall), (low_wide, low_tall)) = (row(abd.servers, 0.05), row(abd.clients, 1.0));
-    let clients = Zone::new(Form::Line, abd.client_ids(), low_wide, low_tall);
+    let clients = Zone::of(Form::Line, abd.client_ids()).on_laptop(low_wide).on_phone(low_tall);
     if abd.servers <= 5 {
-        return vec![Zone::new(Form::Line, abd.server_ids(), wide, tall), clients];
+        return vec![Zone::of(Form::Line, abd.server_ids()).on_laptop(wide).on_phone(tall), clients];
     }
     // Seven do not fit into one row of a phone, so every second one steps down.
     let every_second = |first, edge, y| {
-        Zone::new(
-            Form::Line,
-            abd.server_ids().skip(first).step_by(2),
-            Spot::new([edge, 0.05, 1.0 - edge, 0.05], 124.0, 2),
-            Spot::new([edge, y, 1.0 - edge, y], 64.0, 1),
-        )
+        Zone::of(Form::Line, abd.server_ids().skip(first).step_by(2))
+            .on_laptop(Spot::on_stage().x(edge..=1.0 - edge).y(0.05).box_width_px(124.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(64.0).box_rows(1))
     };
     vec![every_second(0, 0.0, 0.0), every_second(1, 1.0 / 6.0, 0.36), clients]
 }

@@ -6,14 +6,15 @@ use engine::i18n::Text;
 use engine::sim::{Micros, Random};
 use kit::param;
 use kit::scene::Tint;
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep;
 
 #[rustfmt::skip]
 static PARAMS: [Param; 1] = [
-    param!("requests", 100..=10_000, 1_000, "Requests, N", "请求数 N",
-        "The true number of requests.", "实际的请求数。"),
+    param!("requests", 100..=10_000, default: 1_000,
+        label: ("Requests, N", "请求数 N"),
+        help: ("The true number of requests.", "实际的请求数。")),
 ];
 
 /// The relative error of a request count that is estimated from sampled traces.
@@ -51,7 +52,7 @@ pub const COUNT: Experiment = Experiment {
     y: sweep::axis(Text::new("Relative error (root mean square)", "相对误差（均方根）"), ""),
     params: &PARAMS,
     points: |_| vec![1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 80.0],
-    series: |_| vec![sweep::line(Text::new("measured", "实测"), 5)],
+    series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: count_error,
     summary: Summary::RootMeanSquare,
     theory: &COUNT_THEORY,
@@ -117,8 +118,8 @@ pub const OFFSET: Experiment = Experiment {
     points: |_| vec![1.0, 2.0, 3.0, 4.0, 6.0, 8.0, 12.0, 16.0, 32.0],
     series: |_| {
         vec![
-            sweep::line(Text::new("5 to 15 ms each way", "单程 5 至 15 ms"), 5),
-            sweep::line(Text::new("always 5 ms out, 15 ms back", "固定往 5 ms、返 15 ms"), 3),
+            Series { label: Text::new("5 to 15 ms each way", "单程 5 至 15 ms"), tint: Tint(5) },
+            Series { label: Text::new("always 5 ms out, 15 ms back", "固定往 5 ms、返 15 ms"), tint: Tint(3) },
         ]
     },
     trial: offset_error,

@@ -4,9 +4,9 @@ use crate::protocol::{Ask, COLLECTOR, FRONT, Note, Request, Tracing, USER, Varia
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, Lie, LinkSettings, Micros, NodeFault, Random, World, WorldConfig};
 use kit::scene::Tint;
-use kit::session::experiment::{Experiment, Summary, Theory};
+use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
-use kit::sweep::{self, line};
+use kit::sweep::{self};
 use kit::{ask, notes, param};
 
 /// The shares of the two lines, in percent.
@@ -17,9 +17,12 @@ const TRACES_STREAM: u64 = 1 << 33;
 #[rustfmt::skip]
 static RARE_PARAMS: [Param; 2] = [
     sweep::FINE,
-    param!("tail", flag, 0, "Tail sampling", "尾部采样",
-        "The collector decides at the end. The curves of head sampling then do not apply.",
-        "由收集器在最后决定。这时头部采样的曲线不再适用。"),
+    param!("tail", flag, default: 0,
+        label: ("Tail sampling", "尾部采样"),
+        help: (
+            "The collector decides at the end. The curves of head sampling then do not apply.",
+            "由收集器在最后决定。这时头部采样的曲线不再适用。",
+        )),
 ];
 
 /// Returns 1 if the collector keeps at least one of the failed requests when it decides at the end.
@@ -84,7 +87,12 @@ pub const RARE: Experiment = Experiment {
     y: sweep::axis(Text::new("Share of cases in which one is recorded", "至少记录到一个的比例"), ""),
     params: &RARE_PARAMS,
     points: |params| sweep::points(params, &[1.0, 3.0, 10.0, 30.0, 100.0, 300.0], &[2.0, 5.0, 20.0, 50.0, 200.0]),
-    series: |_| vec![line(Text::new("1 % recorded", "记录 1%"), 2), line(Text::new("10 % recorded", "记录 10%"), 5)],
+    series: |_| {
+        vec![
+            Series { label: Text::new("1 % recorded", "记录 1%"), tint: Tint(2) },
+            Series { label: Text::new("10 % recorded", "记录 10%"), tint: Tint(5) },
+        ]
+    },
     trial: |params, series, failures, seed| match is_head(params) {
         true => is_seen(series, failures, seed),
         false => is_kept(series, failures, seed),
@@ -96,11 +104,15 @@ pub const RARE: Experiment = Experiment {
 
 #[rustfmt::skip]
 static BROKEN_PARAMS: [Param; 2] = [
-    param!("parts", 2..=6, 6, "Parts of a trace, d", "调用链的部分数 d",
-        "Only the first d of an order's six parts are counted.", "只统计订单六个部分中的前 d 个。"),
-    param!("own_rates", flag, 0, "Separate sampling rates", "各用各的采样率",
-        "Adds a line for services that decide by the trace ID, at different rates.",
-        "增加一条线：各服务根据调用链编号、按不同的采样率决定。"),
+    param!("parts", 2..=6, default: 6,
+        label: ("Parts of a trace, d", "调用链的部分数 d"),
+        help: ("Only the first d of an order's six parts are counted.", "只统计订单六个部分中的前 d 个。")),
+    param!("own_rates", flag, default: 0,
+        label: ("Separate sampling rates", "各用各的采样率"),
+        help: (
+            "Adds a line for services that decide by the trace ID, at different rates.",
+            "增加一条线：各服务根据调用链编号、按不同的采样率决定。",
+        )),
 ];
 
 /// Runs one order at the given sampling percentage. Returns 1 if part of its trace is missing, and `None` if all of
@@ -168,11 +180,11 @@ pub const BROKEN: Experiment = Experiment {
     points: |_| vec![10.0, 30.0, 50.0, 70.0, 80.0, 90.0, 95.0],
     series: |params| {
         let mut lines = vec![
-            line(Text::new("the first service decides", "由第一个服务决定"), 5),
-            line(Text::new("every service decides", "每个服务各自决定"), 6),
+            Series { label: Text::new("the first service decides", "由第一个服务决定"), tint: Tint(5) },
+            Series { label: Text::new("every service decides", "每个服务各自决定"), tint: Tint(6) },
         ];
         if params.is_on(&BROKEN_PARAMS, "own_rates") {
-            lines.push(line(Text::new("separate rates", "各用各的采样率"), 3));
+            lines.push(Series { label: Text::new("separate rates", "各用各的采样率"), tint: Tint(3) });
         }
         lines
     },

@@ -94,6 +94,7 @@ pub struct Reply {
 
 /// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// A span begins.
     Began {
@@ -108,10 +109,7 @@ pub enum Note {
         call: Option<u64>,
     },
     /// A span has ended.
-    Ended {
-        /// The span.
-        span: Span,
-    },
+    Ended { span: Span },
     /// The collector has decided about a trace.
     Decided {
         /// The number of the trace.

@@ -9,7 +9,7 @@ use crate::words::time;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, Target, World};
 use kit::session::{Params, Prediction};
-use kit::{ask, given, inputs, notes, question, track};
+use kit::{Question, ask, given, inputs, notes, track};
 
 pub const SCRIPT: Script =
     Script::new("clocks", track!("Clocks that disagree", "不一致的时钟", ["mode" = "clocks"]), CARDS, questions);
@@ -17,13 +17,13 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("right", |world, _| known_slowest(world).is_some())
         .act(order)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.fact(COLLECTOR, "clocks"), wait_bar(seen, ORDERS, STOCK)]),
-    Card::new("early", |world, _| begins_early(world)).act(set_back).skimmed().pins(|seen| {
+    Card::new("early", |world, _| begins_early(world)).act(set_back).fast_forward().pins(|seen| {
         vec![
             seen.node(STOCK),
             span_bar(seen, ORDERS, STOCK),
-            seen.at_end(at_duration(seen.world, STOCK).unwrap_or(REMARK)),
+            seen.once_card_reached(at_duration(seen.world, STOCK).unwrap_or(REMARK)),
         ]
     }),
     Card::new("moved", |world, _| adjusts(world))
@@ -31,19 +31,19 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(COLLECTOR), span_bar(seen, ORDERS, STOCK)]),
     Card::new("uneven", |world, _| adjusts(world) && is_off(world))
         .act(|world| move_away(world, STOCK))
-        .skimmed()
+        .fast_forward()
         .pins(|seen| {
             vec![
-                seen.at_end(HEADLINE),
+                seen.once_card_reached(HEADLINE),
                 span_bar(seen, ORDERS, STOCK),
-                seen.at_end(at_true_start(seen.world).unwrap_or(REMARK)),
+                seen.once_card_reached(at_true_start(seen.world).unwrap_or(REMARK)),
             ]
         }),
     Card::new("jump", |world, _| has_jumped(world))
         .act(jump)
-        .skimmed()
-        .pins(|seen| vec![seen.node(FRONT), seen.at_end(REMARK)])
-        .replay(given!["variant" = "wall-durations"], Micros::ZERO, length_of_root),
+        .fast_forward()
+        .pins(|seen| vec![seen.node(FRONT), seen.once_card_reached(REMARK)])
+        .offer_replay(given!["variant" = "wall-durations"], length_of_root),
 ];
 
 /// How far the story sets back S's clock, and then F's, in microseconds.
@@ -114,27 +114,25 @@ fn has_jumped(world: &World<Tracing>) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
-        question::<Tracing>(
-            "where-is-s",
-            |_, records| is_set(records, STOCK),
-            |_| {
+        Question::<Tracing>::new("where-is-s")
+            .asked_when(|_, records| is_set(records, STOCK))
+            .options(|_| {
                 vec![
                     Text::new("where it belongs", "在应有的位置"),
                     Text::new("further left, before the call", "偏左，在调用开始之前"),
                 ]
-            },
-            where_is_s,
-            5,
-            0,
-        ),
-        question::<Tracing>(
-            "how-long-f",
-            |_, records| is_set(records, FRONT),
-            |_| vec![Text::new("as long as it really was", "与实际一样长"), Text::new("a second too short", "少一秒")],
-            how_long_f,
-            5,
-            0,
-        ),
+            })
+            .answer(where_is_s)
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Tracing>::new("how-long-f")
+            .asked_when(|_, records| is_set(records, FRONT))
+            .options(|_| {
+                vec![Text::new("as long as it really was", "与实际一样长"), Text::new("a second too short", "少一秒")]
+            })
+            .answer(how_long_f)
+            .within(Micros::from_s(5))
+            .otherwise(0),
     ]
 }
 

@@ -12,7 +12,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeFault, Record, Schedule, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{ask, inputs, noted, question, sent, told, track};
+use kit::{Question, ask, inputs, noted, sent, told, track};
 
 pub const SCRIPT: Script =
     Script::new("sampling", track!("Too many traces", "调用链太多", ["mode" = "sample"]), CARDS, questions);
@@ -20,22 +20,26 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("share", |world, _| known_slowest(world).is_some())
         .act(traffic)
-        .skimmed()
+        .fast_forward()
         .pins(|seen| vec![seen.node(USER), seen.fact(FRONT, "share"), seen.node(COLLECTOR)]),
     Card::new("unrecorded", |_, records| goes_unrecorded(records))
-        .skimmed()
-        .pins(|seen| vec![seen.fact(FRONT, "trace"), seen.at_end(REMARK), seen.at_end(HEADLINE)]),
-    Card::new("error", |_, records| fails_unrecorded(records)).act(fail).skimmed().pins(|seen| {
+        .fast_forward()
+        .pins(|seen| vec![seen.fact(FRONT, "trace"), seen.once_card_reached(REMARK), seen.once_card_reached(HEADLINE)]),
+    Card::new("error", |_, records| fails_unrecorded(records)).act(fail).fast_forward().pins(|seen| {
         let error = seen.message(|it| it.to == USER && matches!(it.payload, Message::Answer { ok: false, .. }));
-        vec![seen.node(DATABASE), seen.at_end(error.unwrap_or(Subject::node(USER))), seen.at_end(HEADLINE)]
+        vec![
+            seen.node(DATABASE),
+            seen.once_card_reached(error.unwrap_or(Subject::node(USER))),
+            seen.once_card_reached(HEADLINE),
+        ]
     }),
     Card::new("all", catches)
         .act(record_all)
-        .skimmed()
-        .pins(|seen| vec![seen.fact(FRONT, "share"), seen.node(COLLECTOR), seen.at_end(REMARK)]),
+        .fast_forward()
+        .pins(|seen| vec![seen.fact(FRONT, "share"), seen.node(COLLECTOR), seen.once_card_reached(REMARK)]),
     Card::new("dropped", |_, records| noted(records, |_, note| matches!(note, Note::Decided { keep: false, .. })))
-        .skimmed()
-        .pins(|seen| vec![seen.at_end(HEADLINE), seen.at_end(REMARK)]),
+        .fast_forward()
+        .pins(|seen| vec![seen.once_card_reached(HEADLINE), seen.once_card_reached(REMARK)]),
 ];
 
 /// How often the user orders something.
@@ -78,30 +82,26 @@ fn catches(world: &World<Tracing>, records: &[Record<Tracing>]) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
-        question::<Tracing>(
-            "who-else",
-            |_, records| goes_unrecorded(records),
-            |_| {
+        Question::<Tracing>::new("who-else")
+            .asked_when(|_, records| goes_unrecorded(records))
+            .options(|_| {
                 vec![
                     Text::new("They record nothing, either.", "它们也不记录。"),
                     Text::new("They record their own parts.", "它们仍记录自己的部分。"),
                 ]
-            },
-            who_else,
-            2,
-            0,
-        ),
-        question::<Tracing>(
-            "next-error",
-            |_, records| {
+            })
+            .answer(who_else)
+            .within(Micros::from_s(2))
+            .otherwise(0),
+        Question::<Tracing>::new("next-error")
+            .asked_when(|_, records| {
                 let lies = |fault: &NodeFault| matches!(fault, NodeFault::Lie(lie) if *lie != Lie(0));
                 inputs(records).any(|input| matches!(input, Input::Node(_, fault) if lies(fault)))
-            },
-            |_| vec![Text::new("yes", "会"), Text::new("no", "不会")],
-            next_error,
-            10,
-            1,
-        ),
+            })
+            .options(|_| vec![Text::new("yes", "会"), Text::new("no", "不会")])
+            .answer(next_error)
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

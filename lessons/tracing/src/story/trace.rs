@@ -15,7 +15,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{answers, ask, given, inputs, question, sent, track};
+use kit::{Question, answers, ask, given, inputs, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("trace", track!("Where did the time go?", "时间花在了哪里？", ["mode" = "follow"]), CARDS, questions)
@@ -25,8 +25,9 @@ const CARDS: &[Card] = &[
     Card::new("ask", |_, records| is_called(records, ORDERS))
         .act(order)
         .pins(|seen| vec![seen.fact(FRONT, "trace"), message_or_receiver(seen, FRONT, ORDERS)]),
-    Card::new("child", |_, records| is_called(records, STOCK))
-        .pins(|seen| vec![seen.node(ORDERS), message_or_receiver(seen, ORDERS, STOCK), seen.at_end(header(1))]),
+    Card::new("child", |_, records| is_called(records, STOCK)).pins(|seen| {
+        vec![seen.node(ORDERS), message_or_receiver(seen, ORDERS, STOCK), seen.once_card_reached(header(1))]
+    }),
     Card::new("answered", |_, records| answers(records).next().is_some()).pins(|seen| {
         vec![message_or_receiver(seen, ORDERS, WORKER), seen.fact(USER, "answer"), seen.fact(WORKER, "trace")]
     }),
@@ -34,13 +35,15 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(COLLECTOR, "spans"), span_bar(seen, FRONT, ORDERS), wait_bar(seen, ORDERS, STOCK)]),
     Card::new("busy", |world, _| waits_at_database(world))
         .act(rush)
-        .pins(|seen| vec![seen.node(DATABASE), seen.fact(DATABASE, "queue"), seen.at_end(HEADLINE)]),
+        .pins(|seen| vec![seen.node(DATABASE), seen.fact(DATABASE, "queue"), seen.once_card_reached(HEADLINE)]),
     Card::new("queue", |world, _| is_slowest(world, Part::Queue(DATABASE)))
         .pins(|seen| vec![span_bar(seen, STOCK, DATABASE), wait_bar(seen, STOCK, DATABASE)])
-        .replay(given!["variant" = "queue-untraced"], Micros::ZERO, longest_part),
+        .offer_replay(given!["variant" = "queue-untraced"], longest_part),
     Card::new("far", |world, _| is_slowest(world, Part::Network(ORDERS, DATABASE)))
         .act(|world| move_away(world, DATABASE))
-        .pins(|seen| vec![seen.at_end(HEADLINE), span_bar(seen, ORDERS, DATABASE), wait_bar(seen, ORDERS, DATABASE)]),
+        .pins(|seen| {
+            vec![seen.once_card_reached(HEADLINE), span_bar(seen, ORDERS, DATABASE), wait_bar(seen, ORDERS, DATABASE)]
+        }),
 ];
 
 fn message_or_receiver(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subject> {
@@ -82,50 +85,44 @@ fn rush(world: &World<Tracing>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
-        question::<Tracing>(
-            "next-header",
-            |_, records| is_called(records, ORDERS),
-            |_| {
+        Question::<Tracing>::new("next-header")
+            .asked_when(|_, records| is_called(records, ORDERS))
+            .options(|_| {
                 vec![
                     Text::new("the same trace, and the same span", "调用链相同，跨度也相同"),
                     Text::new("the same trace, and another span", "调用链相同，跨度不同"),
                     Text::new("another trace, and another span", "调用链不同，跨度也不同"),
                 ]
-            },
-            next_header,
-            5,
-            1,
-        ),
-        question::<Tracing>(
-            "how-long",
-            |world, _| waits_at_database(world),
-            |world| {
+            })
+            .answer(next_header)
+            .within(Micros::from_s(5))
+            .otherwise(1),
+        Question::<Tracing>::new("how-long")
+            .asked_when(|world, _| waits_at_database(world))
+            .options(|world| {
                 let work = world.protocol().work[DATABASE.index()].as_ms();
                 vec![
                     text!("{work} ms, as long as the work", "{work} ms，与处理时间相同"),
                     Text::new("much longer", "长得多"),
                 ]
-            },
-            how_long,
-            5,
-            1,
-        ),
-        question::<Tracing>(
-            "whose-span",
-            |_, records| {
+            })
+            .answer(how_long)
+            .within(Micros::from_s(5))
+            .otherwise(1),
+        Question::<Tracing>::new("whose-span")
+            .asked_when(|_, records| {
                 let is_it = |input: &Input| matches!(input, Input::Link(_, LinkChange::Latency(_)));
                 inputs(records).any(is_it)
-            },
-            |_| {
+            })
+            .options(|_| {
                 vec![
                     Text::new("in the span of D", "在 D 的跨度中"),
                     Text::new("only in the call, as O measures it", "只在 O 所测量的调用中"),
                 ]
-            },
-            whose_span,
-            5,
-            1,
-        ),
+            })
+            .answer(whose_span)
+            .within(Micros::from_s(5))
+            .otherwise(1),
     ]
 }
 

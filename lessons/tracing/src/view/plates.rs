@@ -10,13 +10,13 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::NodeFacts;
-use kit::{arc, row};
+use kit::{arc, disk_row, memory_row};
 
 /// The services stand left of the collector and its tree, or above the tree. A phone shows only those that a card
 /// concerns, which leaves room for the messages.
 pub fn zones(has_second: bool, has_clocks: bool) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::new([x, y, x, y], width, rows);
-    let one = |id, x, y, tall| Zone::new(Form::Line, [id], at(x, y, 150.0, 1), tall);
+    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    let one = |id, x, y, tall| Zone::of(Form::Line, [id]).on_laptop(at(x, y, 150.0, 1)).on_phone(tall);
     let (step, width) = if has_second { (0.333, 87.0) } else { (0.5, 114.0) };
     let upper = |x| at(x, 0.0, width, 1);
     // The sign of a wrong clock needs a wider plate for S.
@@ -26,24 +26,18 @@ pub fn zones(has_second: bool, has_clocks: bool) -> Vec<Zone> {
     };
     let collectors = [COLLECTOR].into_iter().chain(has_second.then_some(SECOND));
     vec![
-        Zone::new(
-            Form::Backdrop(tree::AREA),
-            [],
-            Spot::dots([0.5, 0.25, 0.995, 0.95]),
-            Spot::dots([0.0, 0.575, 1.0, 1.0]),
-        ),
+        Zone::of(Form::Backdrop(tree::AREA), [])
+            .on_laptop(Spot::on_stage().x(0.5..=0.995).y(0.25..=0.95))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.575..=1.0)),
         one(USER, 0.0, 0.0, upper(0.0)).aside(),
         one(FRONT, 0.38, 0.0, upper(step)),
         one(WORKER, 0.0, 0.5, worker).aside(),
         one(ORDERS, 0.38, 0.5, orders),
         one(DATABASE, 0.0, 1.0, database).aside(),
         one(STOCK, 0.38, 1.0, stock).aside(),
-        Zone::new(
-            Form::Line,
-            collectors,
-            Spot::new([0.7, 0.0, 1.0, 0.0], 170.0, 1),
-            Spot::new([2.0 * step, 0.0, 1.0, 0.0], width, 1),
-        ),
+        Zone::of(Form::Line, collectors)
+            .on_laptop(Spot::on_stage().x(0.7..=1.0).y(0.0).box_width_px(170.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(2.0 * step..=1.0).y(0.0).box_width_px(width).box_rows(1)),
     ]
 }
 
@@ -76,7 +70,7 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
             (_, _, failed) => Piece::Bad(say!(lang, "errors: {failed}", "出错 {failed} 次")),
         };
         facts.shape(Shape::Square).show(Fact::new("answer", "", vec![value]));
-        facts.inspect(|| [row(lang.pick("waits for", "等待"), wishes(world).len().to_string(), false)]);
+        facts.inspect(|| [memory_row(lang.pick("waits for", "等待"), wishes(world).len().to_string())]);
     } else if matches!(id, COLLECTOR | SECOND) {
         let clocks = match tracing.service_ids().all(|id| offset_us(world, id) == 0) {
             true => Piece::Good(say!(lang, "clocks agree", "各时钟一致")),
@@ -114,8 +108,8 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
             (lang.pick("calls others", "等待别的服务"), count(|stage| matches!(stage, Stage::Calling(_)))),
             (lang.pick("spans to send", "待发送的跨度"), service.ended.len()),
         ]
-        .map(|(name, count)| row(name, count.to_string(), false))
+        .map(|(name, count)| memory_row(name, count.to_string()))
     });
     let name = lang.pick("sampling threshold", "采样阈值");
-    facts.inspect(|| tracing.percent.map(|_| row(name, trace_state(threshold(tracing.rate(id))), true)));
+    facts.inspect(|| tracing.percent.map(|_| disk_row(name, trace_state(threshold(tracing.rate(id))))));
 }

@@ -12,7 +12,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, Micros, NodeId, What};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, named, on_note, option_of, question, sent, told, track};
+use kit::{Question, ask, everybody_runs, given, named, on_note, option_of, sent, told, track};
 
 pub const SCRIPT: Script = Script::new("saga", track!("Saga", "Saga", ["mode" = "saga"]), CARDS, questions);
 
@@ -22,18 +22,19 @@ const CARDS: &[Card] = &[
     Card::new("debit", on_note!(Note::Booked(..)))
         .act(first_saga)
         .pins(|seen| vec![latest(seen, |body| matches!(body, Body::Ask(_))), step(seen), seen.fact(NodeId(1), "log")]),
-    Card::new("lost", lost)
-        .act(drop_credit)
-        .catching()
-        .pins(|seen| vec![seen.message(|it| it.lost), seen.at_end(progress(seen)), bank_facts(seen, "lock")]),
+    Card::new("lost", lost).act(drop_credit).catching().pins(|seen| {
+        vec![seen.message(|it| it.lost), seen.once_card_reached(progress(seen)), bank_facts(seen, "lock")]
+    }),
     Card::new("half", |world, records| half_seen(world, records).is_some())
         .act(audit)
         // The audit needs an idle client.
         .only_if(|params| This::protocol(params).clients > 1)
-        .pins(|seen| vec![latest(seen, |body| matches!(body, Body::Answer(Reply::Sum(_)))), seen.at_end(MONEY)]),
+        .pins(|seen| {
+            vec![latest(seen, |body| matches!(body, Body::Answer(Reply::Sum(_)))), seen.once_card_reached(MONEY)]
+        }),
     Card::new("complete", on_note!(Note::Wrote(_, State::Committed)))
         .act(|world| when_idle(world, MOVE))
-        .pins(|seen| vec![step(seen), finally(seen, State::Done, "log"), seen.at_end(MONEY)]),
+        .pins(|seen| vec![step(seen), finally(seen, State::Done, "log"), seen.once_card_reached(MONEY)]),
     Card::new("refused", on_note!(Note::Wrote(_, State::Tombstone))).act(share_with_frozen).pins(|seen| {
         vec![
             finally(seen, State::Done, "balance"),
@@ -45,8 +46,14 @@ const CARDS: &[Card] = &[
         .act(drop_confirmation)
         .catching()
         .only_if(has_compensation)
-        .pins(|seen| vec![seen.message(|it| it.lost), seen.at_end(progress(seen)), finally(seen, State::Undone, "log")])
-        .replay(given!["variant" = "undo-twice"], Micros::ZERO, money_lost),
+        .pins(|seen| {
+            vec![
+                seen.message(|it| it.lost),
+                seen.once_card_reached(progress(seen)),
+                finally(seen, State::Undone, "log"),
+            ]
+        })
+        .offer_replay(given!["variant" = "undo-twice"], money_lost),
     Card::new("settled", on_note!(Note::Wrote(_, State::Aborted))).pins(|seen| {
         let answer = latest(seen, |body| matches!(body, Body::Answer(_)));
         let confirmed = seen.message(|it| it.from == NodeId(1) && !it.lost && it.payload.body == Body::Undone);
@@ -69,7 +76,7 @@ fn step(seen: &Seen<'_, Transactions>) -> Option<Subject> {
 
 /// At the card: a fact of the banks in this state, or else of all.
 fn finally(seen: &Seen<'_, Transactions>, state: State, name: &'static str) -> Option<Subject> {
-    seen.at_end(of_banks_in(seen, state, name).unwrap_or_else(|| of_banks(seen, name)))
+    seen.once_card_reached(of_banks_in(seen, state, name).unwrap_or_else(|| of_banks(seen, name)))
 }
 
 /// Starts a transfer. Replies and the audit must arrive before a step times out, so a short timeout first gets faster links.
@@ -115,31 +122,27 @@ fn share_with_frozen(world: &World) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
-        question(
-            "undo-first",
-            refused_midway,
-            |world| named::<This>(world, Text::new("none", "都不补偿"), banks(world)),
-            |world, records| match bank_wrote(world, records)? {
+        Question::<Transactions>::new("undo-first")
+            .asked_when(refused_midway)
+            .options(|world| named::<This>(world, Text::new("none", "都不补偿"), banks(world)))
+            .answer(|world, records| match bank_wrote(world, records)? {
                 (id, _, State::Undone) => option_of(world, banks(world), id),
                 _ => None,
-            },
-            5,
-            0,
-        ),
-        question(
-            "undo-again",
-            undo_repeated,
-            |_| vec![Text::new("it changes again", "再变一次"), Text::new("it stays the same", "保持不变")],
-            |_, records| {
+            })
+            .within(Micros::from_s(5))
+            .otherwise(0),
+        Question::<Transactions>::new("undo-again")
+            .asked_when(undo_repeated)
+            .options(|_| vec![Text::new("it changes again", "再变一次"), Text::new("it stays the same", "保持不变")])
+            .answer(|_, records| {
                 told(records, |_, note| match note {
                     Note::Wrote(_, State::Undone) => Some(0),
                     Note::Repeated(_) => Some(1),
                     _ => None,
                 })
-            },
-            5,
-            1,
-        ),
+            })
+            .within(Micros::from_s(5))
+            .otherwise(1),
     ]
 }
 

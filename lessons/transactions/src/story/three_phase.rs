@@ -11,7 +11,7 @@ use crate::protocol::{Body, Note, Phase, State, Transactions};
 use engine::sim::{Input, Micros};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, inputs, on_note, question, restart_somebody, track};
+use kit::{Question, everybody_runs, given, inputs, on_note, restart_somebody, track};
 
 pub const SCRIPT: Script =
     Script::new("3pc", track!("Three-phase commit", "三阶段提交", ["mode" = "3pc"]), CARDS, questions);
@@ -20,7 +20,7 @@ const CARDS: &[Card] = &[
     Card::new("three", everybody_runs).pins(|seen| vec![Some(progress(seen)), Some(MONEY)]),
     Card::new("pre-commit", on_note!(Note::Wrote(_, State::PreCommitted)))
         .act(share)
-        .pins(|seen| vec![seen.at_end(progress(seen)), pre_commits(seen), bank_facts(seen, "log")]),
+        .pins(|seen| vec![seen.once_card_reached(progress(seen)), pre_commits(seen), bank_facts(seen, "log")]),
     Card::new("orphans", orphaned)
         .act(|world| crash_in(world, Phase::PreCommitting))
         .pins(|seen| vec![seen.node(coordinator(seen.world)), pre_commits(seen), bank_facts(seen, "lock")]),
@@ -36,19 +36,23 @@ const CARDS: &[Card] = &[
     }),
     Card::new("return", on_note!(Note::Ended(_)))
         .act(restart_somebody::<This>)
-        .pins(|seen| vec![from_coordinator(seen, |body| body == Body::Help), seen.at_end(log(seen))]),
+        .pins(|seen| vec![from_coordinator(seen, |body| body == Body::Help), seen.once_card_reached(log(seen))]),
     Card::new("partition", partitioned).act(cut_off_last).pins(|seen| {
-        vec![to_last(seen, Body::PreCommit).and_then(|it| seen.at_end(it)), seen.fact(last_bank(seen.world), "log")]
+        vec![
+            to_last(seen, Body::PreCommit).and_then(|it| seen.once_card_reached(it)),
+            seen.fact(last_bank(seen.world), "log"),
+        ]
     }),
     Card::new("split", |world, records| both(world, records).is_some())
         .pins(|seen| {
             vec![
                 of_banks_in(seen, State::Committed, "log"),
                 of_banks_in(seen, State::Aborted, "log"),
-                seen.at_end(MONEY),
+                seen.once_card_reached(MONEY),
             ]
         })
-        .replay(given!["mode" = "2pc"], Micros::from_ms(500), money_lost),
+        .offer_replay(given!["mode" = "2pc"], money_lost)
+        .compare_outcomes_after(Micros::from_ms(500)),
 ];
 
 fn pre_commits(seen: &Seen<'_, Transactions>) -> Option<Subject> {
@@ -81,7 +85,17 @@ fn partitioned(world: &World, records: &[Record]) -> bool {
 
 fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
-        question("survivors", orphaned, outcomes, final_outcome, 5, 2),
-        question("which-side", partitioned, outcomes, final_outcome, 5, 2),
+        Question::<Transactions>::new("survivors")
+            .asked_when(orphaned)
+            .options(outcomes)
+            .answer(final_outcome)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Transactions>::new("which-side")
+            .asked_when(partitioned)
+            .options(outcomes)
+            .answer(final_outcome)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }

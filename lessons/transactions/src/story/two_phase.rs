@@ -17,7 +17,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, everybody_runs, given, noted, on_note, question, restart_somebody, sent, track};
+use kit::{Question, ask, everybody_runs, given, noted, on_note, restart_somebody, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("2pc", track!("Two-phase commit", "两阶段提交", ["mode" = "2pc"]), CARDS, questions)
@@ -30,7 +30,7 @@ const CARDS: &[Card] = &[
         vec![
             latest(seen, |body| matches!(body, Body::Ask(_))),
             from_coordinator(seen, |body| matches!(body, Body::Prepare(..))),
-            seen.at_end(progress(seen)),
+            seen.once_card_reached(progress(seen)),
         ]
     }),
     Card::new("promise", on_note!(Note::Wrote(_, State::Prepared))).pins(|seen| {
@@ -38,19 +38,27 @@ const CARDS: &[Card] = &[
     }),
     Card::new("decide", on_note!(Note::Wrote(_, State::Committed)))
         .act(share)
-        .pins(|seen| vec![seen.at_end(log(seen)), from_coordinator(seen, |body| body == Body::Commit)]),
+        .pins(|seen| vec![seen.once_card_reached(log(seen)), from_coordinator(seen, |body| body == Body::Commit)]),
     Card::new("book", on_note!(Note::Booked(..))).pins(|seen| {
-        vec![of_banks_in(seen, State::Committed, "balance"), latest(seen, |body| body == Body::Ack), seen.at_end(MONEY)]
+        vec![
+            of_banks_in(seen, State::Committed, "balance"),
+            latest(seen, |body| body == Body::Ack),
+            seen.once_card_reached(MONEY),
+        ]
     }),
     Card::new("crash", orphaned).act(|world| crash_in(world, Phase::Voting)).pins(|seen| {
         let promises = all_locked(seen.world).then(|| of_banks(seen, "log"));
-        vec![promises, seen.node(coordinator(seen.world)), seen.at_end(log(seen))]
+        vec![promises, seen.node(coordinator(seen.world)), seen.once_card_reached(log(seen))]
     }),
     Card::new("blocked", asked_in_vain).pins(|seen| {
         let help = seen.message(|it| it.arrived && it.payload.body == Body::Help);
         // From the right, since the first two banks have that message between them.
         let locked = Subject::Facts((0..=last_bank(seen.world).0).rev().map(NodeId).collect(), "lock");
-        vec![latest(seen, |body| body == Body::Inquire), help.or(bank_facts(seen, "log")), seen.at_end(locked)]
+        vec![
+            latest(seen, |body| body == Body::Inquire),
+            help.or(bank_facts(seen, "log")),
+            seen.once_card_reached(locked),
+        ]
     }),
     Card::new("presume", |world, _| locks(world) == 0).act(restart_after_asking).pins(|seen| {
         let restarted = seen.world.node(coordinator(seen.world)).map(|_| log(seen));
@@ -77,9 +85,24 @@ fn restart_after_asking(world: &World) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
-        question("who-decides", orphaned, outcomes, final_outcome, 5, 2),
-        question("recovery", nobody_knew, outcomes, after_restart, 60, 2),
-        question("late-prepare", prepared_late, outcomes, final_outcome, 5, 2),
+        Question::<Transactions>::new("who-decides")
+            .asked_when(orphaned)
+            .options(outcomes)
+            .answer(final_outcome)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Transactions>::new("recovery")
+            .asked_when(nobody_knew)
+            .options(outcomes)
+            .answer(after_restart)
+            .within(Micros::from_s(60))
+            .otherwise(2),
+        Question::<Transactions>::new("late-prepare")
+            .asked_when(prepared_late)
+            .options(outcomes)
+            .answer(final_outcome)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

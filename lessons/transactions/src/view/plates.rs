@@ -15,8 +15,8 @@ const RECORDS_MAX: usize = 4;
 
 /// The coordinator stands between its clients, above the banks. On a phone, more than three banks take two rows.
 pub fn zones(protocol: &Transactions) -> Vec<Zone> {
-    let spot = |x, y, width, rows| Spot::new([x, y, x, y], width, rows);
-    let one = |id, wide, tall| Zone::new(Form::Line, [id], wide, tall);
+    let spot = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
     let mut zones = vec![one(protocol.coordinator(), spot(0.5, 0.0, 250.0, 2), spot(0.5, 0.0, 176.0, 2))];
     for place in 0..protocol.clients {
         let x = f64::from(place);

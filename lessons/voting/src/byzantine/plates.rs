@@ -19,9 +19,11 @@ impl Staged for Byzantine {
             4 => (Form::Grid, 3),
             _ => (Form::Ring, 1),
         };
-        let (wide, tall) =
-            (Spot::new([0.04, 0.02, 0.96, 1.0], 210.0, 3), Spot::new([0.0, 0.02, 1.0, 1.0], 140.0, rows));
-        vec![Zone::new(form, self.general_ids(), wide, tall)]
+        let (wide, tall) = (
+            Spot::on_stage().x(0.04..=0.96).y(0.02..=1.0).box_width_px(210.0).box_rows(3),
+            Spot::on_stage().x(0.0..=1.0).y(0.02..=1.0).box_width_px(140.0).box_rows(rows),
+        );
+        vec![Zone::of(form, self.general_ids()).on_laptop(wide).on_phone(tall)]
     }
     fn kind(&self, _: NodeId, lang: Lang) -> NodeKind {
         NodeKind::new(Pictogram::Flag, lang.pick("General", "将军"))

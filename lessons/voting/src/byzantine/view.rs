@@ -7,7 +7,7 @@ use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::scene::Tint;
 use kit::session::{Place, ViewRow};
-use kit::{row, row_if, strung};
+use kit::{disk_row, memory_row, row_if, strung};
 
 /// How many paths of received orders the State tab shows.
 const PATHS_MAX: usize = 32;
@@ -26,13 +26,13 @@ impl Drawn for Byzantine {
     fn rows(&self, world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
         let commanded = world.slot(id).map(|slot| slot.disk.byzantine.commanded);
         let commanded =
-            commanded.map(|count| row(lang.pick("battles commanded", "指挥的战斗"), count.to_string(), true));
+            commanded.map(|count| disk_row(lang.pick("battles commanded", "指挥的战斗"), count.to_string()));
         let mut rows = Vec::from_iter(commanded);
         let loyalty = match lies(world, id) {
             true => lang.pick("traitor", "叛徒"),
             false => lang.pick("loyal", "忠诚"),
         };
-        rows.push(row(lang.pick("loyalty", "立场"), loyalty, false));
+        rows.push(memory_row(lang.pick("loyalty", "立场"), loyalty));
         let Some((commander, battle)) = part(world, id) else {
             return rows;
         };
@@ -44,9 +44,9 @@ impl Drawn for Byzantine {
         });
         let number = format!("G{commander} #{}", battle.number);
         rows.extend([
-            row(lang.pick("battle", "战斗"), number, false),
+            memory_row(lang.pick("battle", "战斗"), number),
             row_if(lang.pick("decided", "决定"), decided, false),
-            row("v", strung(heard, ", "), false),
+            memory_row("v", strung(heard, ", ")),
         ]);
         rows
     }

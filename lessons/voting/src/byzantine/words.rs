@@ -50,12 +50,16 @@ impl Worded for Byzantine {
         let (lang, path) = (wanted.lang(), message.path.generals());
         let said = || order(message.order, lang);
         let mut row = kit::messages! { wanted, match message {
-            _ => Control Asks "" "byzantine::on_message" {match path {
-                [first, second, _] => say!(lang, "G{second}: G{first} said", "G{second}：G{first} 说"),
-                [first, _] => say!(lang, "G{first} said", "G{first} 说"),
-                _ => say!(lang, "order", "命令"),
-            }} + {(said(), tint(message.order))},
-            {path.iter().rev().skip(1).fold(said(), |words, id| say!(lang, "G{id} says: {words}", "G{id} 说：{words}"))};
+            _ => {
+                kind: Control, exchange: Asks, letters: "", handler: "byzantine::on_message",
+                label: {match path {
+                    [first, second, _] => say!(lang, "G{second}: G{first} said", "G{second}：G{first} 说"),
+                    [first, _] => say!(lang, "G{first} said", "G{first} 说"),
+                    _ => say!(lang, "order", "命令"),
+                }},
+                badge: (said(), tint(message.order)),
+                description: {path.iter().rev().skip(1).fold(said(), |words, id| say!(lang, "G{id} says: {words}", "G{id} 说：{words}"))},
+            }
         }};
         row.letters = letter(message.order);
         // Each round has a look of its own.
@@ -69,14 +73,30 @@ impl Worded for Byzantine {
     #[rustfmt::skip]
     fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
         kit::notes! { world, lang, match note {
-            Note::Commanded { order: what, .. } => Minor (
-                "takes command with the order to {}", "担任司令官，要下的命令是{}", order(*what, lang)), mark Client;
-            Note::Lied { .. } => Minor ("falsifies or withholds an order", "篡改或扣下了命令"), mark Fault, moment "lies" "说谎";
-            Note::Missed { from, .. } => Minor ("misses word from {} and counts that as retreat", "缺少 {} 的消息，按撤退计",
-                strung(world.ids().filter(|id| from.contains(id)).map(|id| format!("G{id}")), lang.pick(", ", "、")));
-            Note::Ignored { from, .. } => Minor ("ignores a late message from G{from}", "忽略 G{from} 迟到的消息");
-            Note::Decided { order: what, .. } => Major ("decides to {}", "决定{}", order(*what, lang)),
-                mark Commit, moment "decides" "决定";
+            Note::Commanded { order: what, .. } => {
+                rank: Minor,
+                text: ("takes command with the order to {}", "担任司令官，要下的命令是{}", order(*what, lang)),
+                timeline_mark: Client,
+            }
+            Note::Lied { .. } => {
+                rank: Minor, text: ("falsifies or withholds an order", "篡改或扣下了命令"),
+                timeline_mark: Fault, history_label: ("lies", "说谎"),
+            }
+            Note::Missed { from, .. } => {
+                rank: Minor,
+                text: (
+                    "misses word from {} and counts that as retreat",
+                    "缺少 {} 的消息，按撤退计",
+                    strung(world.ids().filter(|id| from.contains(id)).map(|id| format!("G{id}")), lang.pick(", ", "、")),
+                ),
+            }
+            Note::Ignored { from, .. } => {
+                rank: Minor, text: ("ignores a late message from G{from}", "忽略 G{from} 迟到的消息"),
+            }
+            Note::Decided { order: what, .. } => {
+                rank: Major, text: ("decides to {}", "决定{}", order(*what, lang)),
+                timeline_mark: Commit, history_label: ("decides", "决定"),
+            }
         }}
     }
     fn timer(_: Timer, lang: Lang) -> String {

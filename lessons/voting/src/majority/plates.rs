@@ -17,25 +17,25 @@ impl Staged for Majority {
             ..=3 => (Form::Line, 0.1, 0.0),
             _ => (Form::Grid, 0.0, 0.3),
         };
-        let modules = Zone::new(
-            form,
-            self.module_ids(),
-            Spot::new([inset, 0.0, 1.0 - inset, 0.0], 200.0, 2),
-            Spot::new([0.0, 0.0, 1.0, bottom], 114.0, 2),
-        );
+        let modules = Zone::of(form, self.module_ids())
+            .on_laptop(Spot::on_stage().x(inset..=1.0 - inset).y(0.0).box_width_px(200.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=bottom).box_width_px(114.0).box_rows(2));
         let (wide, tall) = match self.voters {
-            1 => (Spot::new([1.0; 4], 250.0, 3).large(), Spot::new([1.0; 4], 156.0, 3)),
-            _ => (Spot::new([0.45, 1.0, 1.0, 0.45], 190.0, 3), Spot::new([1.0, 0.52, 1.0, 1.0], 156.0, 1)),
+            1 => (
+                Spot::on_stage().x(1.0).y(1.0).box_width_px(250.0).box_rows(3).large(),
+                Spot::on_stage().x(1.0).y(1.0).box_width_px(156.0).box_rows(3),
+            ),
+            _ => (
+                Spot::on_stage().x(0.45..=1.0).y(1.0..=0.45).box_width_px(190.0).box_rows(3),
+                Spot::on_stage().x(1.0).y(0.52..=1.0).box_width_px(156.0).box_rows(1),
+            ),
         };
         vec![
             modules,
-            Zone::new(Form::Line, self.voter_ids(), wide, tall),
-            Zone::new(
-                Form::Line,
-                [self.client_id()],
-                Spot::new([0.0, 1.0, 0.0, 1.0], 220.0, 2),
-                Spot::new([0.0, 1.0, 0.0, 1.0], 130.0, 2),
-            ),
+            Zone::of(Form::Line, self.voter_ids()).on_laptop(wide).on_phone(tall),
+            Zone::of(Form::Line, [self.client_id()])
+                .on_laptop(Spot::on_stage().x(0.0).y(1.0).box_width_px(220.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0).y(1.0).box_width_px(130.0).box_rows(2)),
         ]
     }
     fn kind(&self, id: NodeId, lang: Lang) -> NodeKind {

@@ -4,9 +4,9 @@ use super::super::{Drawn, Mode, Worded, World};
 use crate::protocol::majority::{Computed, Input, Majority, Node, square};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
-use kit::scene;
 use kit::session::{Place, ViewRow};
-use kit::{row, row_if, spot, strung};
+use kit::{disk_row, memory_row, scene};
+use kit::{row_if, spot, strung};
 
 impl Drawn for Majority {
     /// Modules above, the client to the left below, voters to the right, so that inputs go up,
@@ -44,7 +44,7 @@ impl Drawn for Majority {
     fn rows(&self, world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
         let inputs = world.slot(id).filter(|_| id == self.client_id());
         let inputs =
-            inputs.map(|slot| row(lang.pick("inputs", "输入次数"), slot.disk.majority.rounds.to_string(), true));
+            inputs.map(|slot| disk_row(lang.pick("inputs", "输入次数"), slot.disk.majority.rounds.to_string()));
         let mut rows = Vec::from_iter(inputs);
         let say = |output| Self::reply(&output, lang);
         match Self::node(world, id) {
@@ -60,9 +60,9 @@ impl Drawn for Majority {
                 let answers = voter.answers.iter();
                 let answers = answers.map(|(id, value)| format!("{}: {value}", self.name(*id)));
                 rows.extend([
-                    row(lang.pick("input", "输入"), format!("#{}", voter.round), false),
-                    row(lang.pick("answers", "各模块的答案"), strung(answers, ", "), false),
-                    row(lang.pick("threshold", "多数门槛"), self.threshold().to_string(), false),
+                    memory_row(lang.pick("input", "输入"), format!("#{}", voter.round)),
+                    memory_row(lang.pick("answers", "各模块的答案"), strung(answers, ", ")),
+                    memory_row(lang.pick("threshold", "多数门槛"), self.threshold().to_string()),
                     row_if(lang.pick("output", "输出"), voter.output.map(say), false),
                 ]);
             }
@@ -73,9 +73,9 @@ impl Drawn for Majority {
                 let outputs = outputs.map(|(id, out)| format!("{}: {}", self.name(*id), say(*out)));
                 rows.extend([
                     row_if(lang.pick("waiting", "等待中"), number, false),
-                    row(lang.pick("outputs", "各表决器的输出"), strung(outputs, ", "), false),
+                    memory_row(lang.pick("outputs", "各表决器的输出"), strung(outputs, ", ")),
                     row_if(lang.pick("used", "采用的输出"), client.last.map(|(out, _)| say(out)), false),
-                    row(lang.pick("queue", "队列"), client.queue.len().to_string(), false),
+                    memory_row(lang.pick("queue", "队列"), client.queue.len().to_string()),
                 ]);
             }
             None => {}

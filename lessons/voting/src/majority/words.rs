@@ -19,31 +19,67 @@ impl Worded for Majority {
     fn message(message: &Message, wanted: Wanted) -> MessageRow {
         let chip = |value: &u32| (value.to_string(), tint(*value));
         kit::messages! { wanted, match message {
-            Message::Input { input, .. } => Client Asks "x" "majority::compute" {Self::request(*input, wanted.lang())};
-            Message::Answer { round, value } => Vote Answers "y" "majority/voter::on_answer" ("answer", "答案") + {chip(value)},
-                ("answer {value}, for input {round}", "答案 {value}，针对输入 {round}");
-            Message::Output { output: Output::Value(value), .. } => Client Answers "O" "majority/client::on_output"
-                ("output", "输出") + {chip(value)}, ("output: {value}", "输出：{value}");
-            Message::Output { .. } => Client Answers "?" "majority/client::on_output"
-                ("no majority", "没有多数"), ("output: no majority", "输出：没有多数");
+            Message::Input { input, .. } => {
+                kind: Client, exchange: Asks, letters: "x", handler: "majority::compute",
+                label: {Self::request(*input, wanted.lang())},
+            }
+            Message::Answer { round, value } => {
+                kind: Vote, exchange: Answers, letters: "y", handler: "majority/voter::on_answer",
+                label: ("answer", "答案"), badge: chip(value),
+                description: ("answer {value}, for input {round}", "答案 {value}，针对输入 {round}"),
+            }
+            Message::Output { output: Output::Value(value), .. } => {
+                kind: Client, exchange: Answers, letters: "O", handler: "majority/client::on_output",
+                label: ("output", "输出"), badge: chip(value),
+                description: ("output: {value}", "输出：{value}"),
+            }
+            Message::Output { .. } => {
+                kind: Client, exchange: Answers, letters: "?", handler: "majority/client::on_output",
+                label: ("no majority", "没有多数"),
+                description: ("output: no majority", "输出：没有多数"),
+            }
         }}
     }
     fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
         kit::notes! { world, lang, match note {
-            Note::WrongAnswer { .. } => Minor ("fails to give the right answer", "没能给出正确答案"), mark Fault, moment "wrong" "出错";
-            Note::Voted { value, votes, .. } => Minor (
-                "settles on {value}, the answer of {votes} of {} modules", "选定 {value}，即 {votes}/{} 个模块的答案",
-                Self::of(world).map_or(0, |it| it.modules)), mark Commit, moment "decides" "选定";
-            Note::NoMajority { .. } => Major ("finds no majority of modules that agree", "没有得到多数模块一致的答案"),
-                mark Commit, moment "no majority" "没有多数";
-            Note::VoterFailed { .. } => Major ("falsifies or withholds the result of its vote", "篡改或扣下了表决结果"),
-                mark Fault, moment "wrong" "出错";
-            Note::Used { output: Output::Value(value), right, .. } => Major (
-                "uses the {} result {value}", "采用{}的结果 {value}",
-                if *right { lang.pick("right", "正确") } else { lang.pick("wrong", "错误") }), mark Client;
-            Note::Used { .. } => Major ("gets no result, for lack of a majority", "因为没有多数而得不到结果"), mark Client;
-            Note::QueueFull => Minor ("has a full queue and drops the request", "队列已满，丢弃了请求");
-            Note::NotTheClient => Minor ("is not a client and ignores the request", "不是客户端，忽略了请求");
+            Note::WrongAnswer { .. } => {
+                rank: Minor, text: ("fails to give the right answer", "没能给出正确答案"),
+                timeline_mark: Fault, history_label: ("wrong", "出错"),
+            }
+            Note::Voted { value, votes, .. } => {
+                rank: Minor,
+                text: (
+                    "settles on {value}, the answer of {votes} of {} modules",
+                    "选定 {value}，即 {votes}/{} 个模块的答案",
+                    Self::of(world).map_or(0, |it| it.modules),
+                ),
+                timeline_mark: Commit, history_label: ("decides", "选定"),
+            }
+            Note::NoMajority { .. } => {
+                rank: Major, text: ("finds no majority of modules that agree", "没有得到多数模块一致的答案"),
+                timeline_mark: Commit, history_label: ("no majority", "没有多数"),
+            }
+            Note::VoterFailed { .. } => {
+                rank: Major, text: ("falsifies or withholds the result of its vote", "篡改或扣下了表决结果"),
+                timeline_mark: Fault, history_label: ("wrong", "出错"),
+            }
+            Note::Used { output: Output::Value(value), right, .. } => {
+                rank: Major,
+                text: (
+                    "uses the {} result {value}",
+                    "采用{}的结果 {value}",
+                    if *right { lang.pick("right", "正确") } else { lang.pick("wrong", "错误") },
+                ),
+                timeline_mark: Client,
+            }
+            Note::Used { .. } => {
+                rank: Major, text: ("gets no result, for lack of a majority", "因为没有多数而得不到结果"),
+                timeline_mark: Client,
+            }
+            Note::QueueFull => { rank: Minor, text: ("has a full queue and drops the request", "队列已满，丢弃了请求") }
+            Note::NotTheClient => {
+                rank: Minor, text: ("is not a client and ignores the request", "不是客户端，忽略了请求"),
+            }
         }}
     }
     fn timer(timer: Timer, lang: Lang) -> String {

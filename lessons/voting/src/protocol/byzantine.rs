@@ -135,19 +135,12 @@ pub struct Command(pub Order);
 
 /// Worth telling.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// A commander gives its order, to obey itself.
-    Commanded {
-        /// The battle.
-        battle: u64,
-        /// The order.
-        order: Order,
-    },
+    Commanded { battle: u64, order: Order },
     /// A traitor deviates from the message it should send.
-    Lied {
-        /// The battle.
-        battle: u64,
-    },
+    Lied { battle: u64 },
     /// A round of messages ended, and some were missing: each counts as RETREAT.
     Missed {
         /// The battle, and its commander.
@@ -173,8 +166,8 @@ pub enum Note {
 
 /// One battle in the eyes of a lieutenant.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Battle {
-    /// Its number.
     pub number: u64,
     /// The round of messages that is awaited, from 1 for the commander's own.
     pub round: u16,

@@ -97,12 +97,12 @@ pub enum Output {
 
 /// A message between nodes.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// Client to module: compute this.
     Input {
         /// The number of the input.
         round: u64,
-        /// The input.
         input: Input,
     },
     /// Module to voter: the answer.
@@ -116,7 +116,6 @@ pub enum Message {
     Output {
         /// The number of the input.
         round: u64,
-        /// The output.
         output: Output,
     },
 }
@@ -134,6 +133,7 @@ pub enum Timer {
 
 /// Worth telling.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// A module answers wrongly, by chance or by a lie.
     WrongAnswer {
@@ -144,7 +144,6 @@ pub enum Note {
     Voted {
         /// The number of the input.
         round: u64,
-        /// The value.
         value: u32,
         /// The number of modules that gave this answer.
         votes: u16,
@@ -163,7 +162,6 @@ pub enum Note {
     Used {
         /// The number of the input.
         round: u64,
-        /// The output.
         output: Output,
         /// Whether that is the square of the input.
         right: bool,
@@ -176,10 +174,10 @@ pub enum Note {
 
 /// A module's result for one input.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Computed {
     /// The number of the input.
     pub round: u64,
-    /// The input.
     pub input: Input,
     /// Its answer, if any; if the voters got different answers, the one sent to the last voter.
     pub answer: Option<u32>,

@@ -122,6 +122,7 @@ pub enum Reply {
 
 /// A message between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message {
     /// Client to representative: what do you have?
     Inquire {
@@ -132,9 +133,7 @@ pub enum Message {
     Have {
         /// The request.
         op: u64,
-        /// The version.
         version: Version,
-        /// The value.
         value: u64,
     },
     /// Representative to client: I hold an intention and cannot answer.
@@ -148,7 +147,6 @@ pub enum Message {
         op: u64,
         /// The version that it makes.
         version: Version,
-        /// The value.
         value: u64,
     },
     /// Representative to client: yes.
@@ -165,9 +163,7 @@ pub enum Message {
     Execute {
         /// The request.
         op: u64,
-        /// The version.
         version: Version,
-        /// The value.
         value: u64,
     },
     /// Client to representative: it did not pass.
@@ -193,10 +189,10 @@ pub enum Timer {
 
 /// Worth telling.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Note {
     /// A client has r votes: it knows the current version.
     Knows {
-        /// The version.
         version: Version,
         /// The votes that answered.
         votes: u16,
@@ -205,7 +201,6 @@ pub enum Note {
     Agreed {
         /// Whose update.
         client: NodeId,
-        /// The version.
         version: Version,
     },
     /// A representative refuses an update.
@@ -221,9 +216,7 @@ pub enum Note {
     Passed {
         /// The request.
         op: u64,
-        /// The version.
         version: Version,
-        /// The value.
         value: u64,
         /// The votes that agreed.
         votes: u16,
@@ -234,10 +227,7 @@ pub enum Note {
         op: u64,
     },
     /// A representative executes an update.
-    Executed {
-        /// The version.
-        version: Version,
-    },
+    Executed { version: Version },
     /// A representative gives up an intention.
     Unlocked,
     /// A representative does not know the outcome of its intention, and asks.
@@ -262,21 +252,20 @@ pub enum Node {
 
 /// An update that passed, as its client's disk holds it.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Decision {
     /// The client's number for the request.
     pub op: u64,
-    /// The version.
     pub version: Version,
-    /// The value.
     pub value: u64,
 }
 
 /// Durable state of a node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[allow(missing_docs)]
 pub struct Disk {
     /// A representative's version of the register.
     pub version: Version,
-    /// Its value.
     pub value: u64,
     /// The update that a representative agreed to and does not know the end of.
     pub intention: Option<Intention>,

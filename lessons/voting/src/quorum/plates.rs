@@ -18,28 +18,27 @@ impl Staged for Quorum {
         let (side, low, high) = if count > 5 { (2, 0.64, 0.32) } else { (1, 0.5, 0.5) };
         let flank = |x, from, to, first| {
             let corners = [x, from, x, to];
-            Zone::new(
-                Form::Line,
-                (first..first + side).map(NodeId),
-                Spot::new(corners, 190.0, 1),
-                Spot::new(corners, 116.0, 1),
-            )
+            Zone::of(Form::Line, (first..first + side).map(NodeId))
+                .on_laptop(Spot::new(corners, 190.0, 1))
+                .on_phone(Spot::new(corners, 116.0, 1))
         };
         let mut zones = vec![
             flank(0.0, low, high, 0),
-            Zone::new(
-                Form::Line,
-                (side..count - side).map(NodeId),
-                Spot::new([0.14, 0.02, 0.86, 0.02], 190.0, 1),
-                Spot::new([0.0, 0.0, 1.0, 0.0], 116.0, 1),
-            ),
+            Zone::of(Form::Line, (side..count - side).map(NodeId))
+                .on_laptop(Spot::on_stage().x(0.14..=0.86).y(0.02).box_width_px(190.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(116.0).box_rows(1)),
             flank(1.0, high, low, count - side),
         ];
         for (id, x) in self.client_ids().zip([0.5, 1.0, 0.0]) {
             let corners = [x, 1.0, x, 1.0];
             zones.push(match id.0 == count {
-                true => Zone::new(Form::Line, [id], Spot::new(corners, 260.0, 3), Spot::new(corners, 170.0, 2)),
-                false => Zone::new(Form::Line, [id], Spot::new(corners, 190.0, 2), Spot::new(corners, 88.0, 1)).aside(),
+                true => Zone::of(Form::Line, [id])
+                    .on_laptop(Spot::new(corners, 260.0, 3))
+                    .on_phone(Spot::new(corners, 170.0, 2)),
+                false => Zone::of(Form::Line, [id])
+                    .on_laptop(Spot::new(corners, 190.0, 2))
+                    .on_phone(Spot::new(corners, 88.0, 1))
+                    .aside(),
             });
         }
         zones

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{SceneSet, Tint};
 use kit::session::{Place, ViewRow};
-use kit::{joined, row, row_if, spot, strung};
+use kit::{disk_row, joined, memory_row, row_if, spot, strung};
 
 /// The colours of a read quorum and of a write quorum.
 const READ: Tint = Tint(5);
@@ -44,19 +44,19 @@ impl Drawn for Quorum {
                 format!("{client} #{}: v{} = {}", held.op, held.version, held.value)
             });
             return vec![
-                row(lang.pick("votes", "票数"), votes.to_string(), true),
-                row(lang.pick("version", "版本"), disk.version.to_string(), true),
-                row(lang.pick("value", "值"), disk.value.to_string(), true),
+                disk_row(lang.pick("votes", "票数"), votes.to_string()),
+                disk_row(lang.pick("version", "版本"), disk.version.to_string()),
+                disk_row(lang.pick("value", "值"), disk.value.to_string()),
                 row_if(lang.pick("intention", "待定的更新"), intention, true),
             ];
         }
         let mut rows = vec![
-            row(lang.pick("requests", "请求次数"), disk.ops.to_string(), true),
-            row(lang.pick("passed", "已通过"), disk.passed.len().to_string(), true),
+            disk_row(lang.pick("requests", "请求次数"), disk.ops.to_string()),
+            disk_row(lang.pick("passed", "已通过"), disk.passed.len().to_string()),
         ];
         if let Some(waiting) = waiting(world, id) {
             let what = Self::request(waiting.request, lang);
-            rows.push(row(lang.pick("waiting", "等待中"), format!("#{} {what}", waiting.op), false));
+            rows.push(memory_row(lang.pick("waiting", "等待中"), format!("#{} {what}", waiting.op)));
             rows.extend(phase(self, waiting, lang));
         }
         rows
@@ -145,12 +145,12 @@ fn phase(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> Vec<ViewRow> {
         Phase::Inquiring(answers) => {
             let answers = answers.iter();
             let answers = answers.map(|of| format!("{}: v{}", quorum.name(of.from), of.version));
-            vec![row(lang.pick("answers", "答复"), strung(answers, ", "), false)]
+            vec![memory_row(lang.pick("answers", "答复"), strung(answers, ", "))]
         }
         Phase::Asking { version, value, agreed, refused } => vec![
-            row(lang.pick("asks for", "请求更新为"), format!("v{version} = {value}"), false),
-            row(lang.pick("agreed", "同意"), names(agreed), false),
-            row(lang.pick("refused", "拒绝"), names(refused), false),
+            memory_row(lang.pick("asks for", "请求更新为"), format!("v{version} = {value}")),
+            memory_row(lang.pick("agreed", "同意"), names(agreed)),
+            memory_row(lang.pick("refused", "拒绝"), names(refused)),
         ],
     }
 }

@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{everybody_runs, given, question, track};
+use kit::{Question, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "generals",
@@ -47,9 +47,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             // The first lieutenant's plate has two numbers already.
             let last_first = loyal(seen).into_iter().rev().collect();
-            vec![seen.facts(&loyal(seen), "order"), lieutenants(seen), seen.at_end(Subject::Nodes(last_first))]
+            vec![
+                seen.facts(&loyal(seen), "order"),
+                lieutenants(seen),
+                seen.once_card_reached(Subject::Nodes(last_first)),
+            ]
         })
-        .replay(given!["m" = 0], Micros::ZERO, decisions),
+        .offer_replay(given!["m" = 0], decisions),
 ];
 
 fn generals(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
@@ -123,8 +127,18 @@ fn commander_lies(world: &World) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     vec![
-        question("lying-lieutenant", lied::<false>, outcomes, came_out, 10, 1),
-        question("lying-commander", lied::<true>, outcomes, came_out, 10, 1),
+        Question::<Voting>::new("lying-lieutenant")
+            .asked_when(lied::<false>)
+            .options(outcomes)
+            .answer(came_out)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Voting>::new("lying-commander")
+            .asked_when(lied::<true>)
+            .options(outcomes)
+            .answer(came_out)
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

@@ -12,7 +12,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, question, track};
+use kit::{Question, ask, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "majority",
@@ -78,7 +78,7 @@ fn voter_output(seen: &Seen<'_, Voting>) -> Option<Subject> {
 /// An answer that is still on its way, or else the voter's list that lacks it.
 fn late_answer(seen: &Seen<'_, Voting>) -> Option<Subject> {
     let voter = first_voter(seen);
-    seen.at_end(seen.message(|it| it.to == voter && !it.arrived).unwrap_or(Subject::fact(voter, "answers")))
+    seen.once_card_reached(seen.message(|it| it.to == voter && !it.arrived).unwrap_or(Subject::fact(voter, "answers")))
 }
 
 /// The answers to the latest input: that of the faulty module, or those of the others.
@@ -136,8 +136,18 @@ fn module_fails(_: &World, records: &[Record]) -> bool {
 fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     let voter_lies = |world: &_, records: &_| asked(world, records) && a_voter_lies(world);
     vec![
-        question("wrong-module", module_fails, outputs, came_out, 5, 2),
-        question("wrong-voter", voter_lies, outputs, came_out, 5, 2),
+        Question::<Voting>::new("wrong-module")
+            .asked_when(module_fails)
+            .options(outputs)
+            .answer(came_out)
+            .within(Micros::from_s(5))
+            .otherwise(2),
+        Question::<Voting>::new("wrong-voter")
+            .asked_when(voter_lies)
+            .options(outputs)
+            .answer(came_out)
+            .within(Micros::from_s(5))
+            .otherwise(2),
     ]
 }
 

@@ -13,7 +13,7 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::story::Pins;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{add_once, ask, everybody_runs, given, question, track};
+use kit::{Question, add_once, ask, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "quorums",
@@ -53,7 +53,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("pass", |_, records| passed(records)).pins(|seen| {
         let quorums = sets(seen).iter().filter(|set| !set.nodes.is_empty()).count();
-        vec![client_fact(seen, "votes"), seen.at_end(Subject::Set(quorums.saturating_sub(1)))]
+        vec![client_fact(seen, "votes"), seen.once_card_reached(Subject::Set(quorums.saturating_sub(1)))]
     }),
     Card::new("crash", crashed).act(crash).pins(|seen| vec![seen.nodes(&down(seen)), seen.nodes(&up(seen))]),
     Card::new("pass-on", |world, records| somebody_is_down(world) && passed(records))
@@ -61,7 +61,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![seen.facts(&up(seen), "agreed"), client_fact(seen, "passed"), seen.facts(&down(seen), "copy")]
         })
-        .replay(given!["w" = 5], Micros::from_ms(500), updates_passed),
+        .offer_replay(given!["w" = 5], updates_passed)
+        .compare_outcomes_after(Micros::from_ms(500)),
     Card::new("stale", |world, records| copies_differ(world) && matches!(replied(records), Some(Reply::Value(..))))
         .act(back_then_read)
         .pins(stale_pins),
@@ -75,7 +76,7 @@ fn stale_pins(seen: &Seen<'_, Voting>) -> Pins {
     let is_shared = |id: &NodeId| drawn.iter().all(|set| set.nodes.is_empty() || set.nodes.contains(id));
     let shared: Vec<NodeId> = all.into_iter().filter(is_shared).collect();
     let newer = if shared.is_empty() { Subject::Set(0) } else { Subject::Facts(shared, "shared") };
-    vec![seen.facts(&old, "copy"), seen.at_end(newer), seen.at_end(Subject::Set(0))]
+    vec![seen.facts(&old, "copy"), seen.once_card_reached(newer), seen.once_card_reached(Subject::Set(0))]
 }
 
 fn copies(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
@@ -186,8 +187,18 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
         _ => None,
     };
     vec![
-        question("minority-down", update, whether_it_passes, passes, 10, 1),
-        question("stale-copy", read, which_version, returned, 10, 0),
+        Question::<Voting>::new("minority-down")
+            .asked_when(update)
+            .options(whether_it_passes)
+            .answer(passes)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Voting>::new("stale-copy")
+            .asked_when(read)
+            .options(which_version)
+            .answer(returned)
+            .within(Micros::from_s(10))
+            .otherwise(0),
     ]
 }
 

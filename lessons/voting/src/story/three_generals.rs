@@ -17,7 +17,7 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
-use kit::{ask, everybody_runs, given, question, track};
+use kit::{Question, ask, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "three-generals",
@@ -37,14 +37,14 @@ const CARDS: &[Card] = &[
     Card::new("one-against-one", is_tied::<true>).pins(tie_pins),
     Card::new("fourth-report", all_decided)
         .pins(|seen| vec![to_g2(seen, fourth(seen)), seen.node(G2), seen.nodes(&[G3, fourth(seen)])])
-        .replay(given!["generals" = 3, "variant" = "tie-keeps-own"], Micros::ZERO, agreement),
+        .offer_replay(given!["generals" = 3, "variant" = "tie-keeps-own"], agreement),
     Card::new("other-traitor", lied::<false>)
         .act(second_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), seen.node(G3), to_g2(seen, G3)]),
     Card::new("same-view", is_tied::<false>).pins(tie_pins),
     Card::new("must-attack", all_decided)
         .pins(|seen| vec![to_g2(seen, fourth(seen)), seen.node(G2), seen.fact(G2, "last")])
-        .replay(given!["generals" = 3], Micros::ZERO, obedience),
+        .offer_replay(given!["generals" = 3], obedience),
     Card::new("third-traitor", |world, records| lies(world, G2) && lied::<false>(world, records))
         .act(third_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), seen.node(G2), sent(seen, G2, |to| to == G3)]),
@@ -145,8 +145,18 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     let options = |_: &World| vec![Text::new("G2 attacks", "G2 进攻"), Text::new("G2 retreats", "G2 撤退")];
     let answer = |world: &World, _: &[Record]| decision(world, G2).map(|order| usize::from(order == Order::Retreat));
     vec![
-        question("first-tie", is_tied::<true>, options, answer, 10, 1),
-        question("second-tie", is_tied::<false>, options, answer, 10, 1),
+        Question::<Voting>::new("first-tie")
+            .asked_when(is_tied::<true>)
+            .options(options)
+            .answer(answer)
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<Voting>::new("second-tie")
+            .asked_when(is_tied::<false>)
+            .options(options)
+            .answer(answer)
+            .within(Micros::from_s(10))
+            .otherwise(1),
     ]
 }
 

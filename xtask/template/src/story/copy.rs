@@ -9,7 +9,7 @@ use engine::sim::{Input, MessageFault, Micros, NodeFault, Record, World};
 use kit::session::playground::Move::{Catch, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{ask, crashed, everybody_runs, given, noted, question, restart_somebody, restarted, track};
+use kit::{Question, ask, crashed, everybody_runs, given, noted, restart_somebody, restarted, track};
 use std::collections::BTreeSet;
 
 /// The story's name in addresses, its title, and the settings that choose it. An only story needs no settings.
@@ -34,7 +34,7 @@ const CARDS: &[Card] = &[
     // A replay repeats the acts with other settings. Its words are under `without.<id>`.
     Card::new("passed-over", |_, records| passes_over(records))
         .pins(|seen| vec![seen.message(|_| true), seen.fact(RECEIVER, "number")])
-        .replay(given!["variant" = "takes-all"], Micros::ZERO, messages_taken),
+        .offer_replay(given!["variant" = "takes-all"], messages_taken),
     Card::new("crashed", |_, records| crashed(records))
         .act(crash_receiver)
         .pins(|seen| vec![seen.node(RECEIVER), seen.fact(RECEIVER, "number")]),
@@ -69,24 +69,19 @@ fn messages_taken(world: &World<MyProtocol>, lang: Lang) -> String {
 
 /// Each has an id, its moment, its options, the one that comes true, and the default after so many seconds.
 fn questions(_: &Params) -> Vec<Prediction<MyProtocol>> {
-    let question = question::<MyProtocol>;
     vec![
-        question(
-            "taken",
-            |world, _| on_its_way(world) >= 1,
-            yes_or_no,
-            |world, records| takes(world, records).then_some(0),
-            10,
-            1,
-        ),
-        question(
-            "copy",
-            |world, _| on_its_way(world) >= 2,
-            yes_or_no,
-            |_, records| passes_over(records).then_some(1),
-            10,
-            0,
-        ),
+        Question::<MyProtocol>::new("taken")
+            .asked_when(|world, _| on_its_way(world) >= 1)
+            .options(yes_or_no)
+            .answer(|world, records| takes(world, records).then_some(0))
+            .within(Micros::from_s(10))
+            .otherwise(1),
+        Question::<MyProtocol>::new("copy")
+            .asked_when(|world, _| on_its_way(world) >= 2)
+            .options(yes_or_no)
+            .answer(|_, records| passes_over(records).then_some(1))
+            .within(Micros::from_s(10))
+            .otherwise(0),
     ]
 }
 

@@ -21,7 +21,7 @@
 /// | `waits SPAN, since START => WORDS;` | from so long after `START`, an `Option<Micros>`. The page adds the time. |
 /// | `lasts SPAN;`, as the last line | once all the others have held together for so long |
 ///
-/// After a test, `, lost TEST` says when the line can never hold again, and `, due TIME` when it will hold by waiting, as an
+/// After a test, `, impossible_if TEST` says when the line can never hold again, and `, due TIME` when it will hold by waiting, as an
 /// `Option<Micros>`. Words are `("English", "中文")`, the same with values for their `{}`, or `(|lang| STRING)`.
 #[macro_export]
 macro_rules! checklist {
@@ -45,7 +45,11 @@ macro_rules! checklist_lines {
         $lines.set_words($words)
     };
     (@words $lines:ident, $lang:ident, ($($text:tt)+)) => { $lines.set_words($crate::engine::i18n::say!($lang, $($text)+)) };
-    (@$kind:ident $lines:ident; $test:expr $(, lost $lost:expr)? $(, due $due:expr)? => $words:tt; $($later:tt)*) => {
+    // `lost` is the released word for `impossible_if`.
+    (@$kind:ident $lines:ident; $test:expr, lost $($rest:tt)+) => {
+        $crate::checklist_lines!(@$kind $lines; $test, impossible_if $($rest)+);
+    };
+    (@$kind:ident $lines:ident; $test:expr $(, impossible_if $lost:expr)? $(, due $due:expr)? => $words:tt; $($later:tt)*) => {
         $crate::checklist_lines!($lines; $($later)*);
         let is_true = $lines.needs($crate::LineKind::$kind) && $test;
         if let Some(lang) = $lines.check($crate::LineKind::$kind, is_true) {

@@ -300,9 +300,14 @@ mod tests {
     #[test]
     fn parameters_without_an_edition_select_the_first_and_are_written_so_again() {
         static SPECS: [Param; 3] = [
-            crate::param!("nodes", 1..=9, 3, "", "", "", ""),
-            crate::param!(edition "", ""),
-            crate::param!("later", flag, 0, "", "", "", ""),
+            crate::param!("nodes", 1..=9, default: 3,
+                label: ("", ""),
+                help: ("", "")),
+            crate::param!(edition,
+                help: ("", "")),
+            crate::param!("later", flag, default: 0,
+                label: ("", ""),
+                help: ("", "")),
         ];
         let old = Params(vec![5]).checked(&SPECS).unwrap();
         assert_eq!(old, Params(vec![5, FIRST_EDITION, 0]));

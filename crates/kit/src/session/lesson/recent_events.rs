@@ -35,7 +35,7 @@ pub struct Seen<'a, P: Protocol> {
 
 impl<P: Protocol> Seen<'_, P> {
     /// A subject whose sentence appears when the run has come to the card.
-    pub fn at_end(&self, subject: Subject) -> Option<Subject> {
+    pub fn once_card_reached(&self, subject: Subject) -> Option<Subject> {
         self.is_reached.then_some(subject)
     }
 
@@ -46,7 +46,7 @@ impl<P: Protocol> Seen<'_, P> {
 
     /// Nodes, at the card.
     pub fn nodes(&self, ids: &[NodeId]) -> Option<Subject> {
-        self.at_end(Subject::Nodes(ids.to_vec()))
+        self.once_card_reached(Subject::Nodes(ids.to_vec()))
     }
 
     /// A fact of a node, at the card.
@@ -56,13 +56,13 @@ impl<P: Protocol> Seen<'_, P> {
 
     /// The same fact of several nodes, at the card.
     pub fn facts(&self, ids: &[NodeId], name: &'static str) -> Option<Subject> {
-        self.at_end(Subject::Facts(ids.to_vec(), name))
+        self.once_card_reached(Subject::Facts(ids.to_vec(), name))
     }
 
     /// The links from each of some nodes to each of others, at the card.
     pub fn links(&self, from: &[NodeId], to: &[NodeId]) -> Option<Subject> {
         let pairs = from.iter().flat_map(|a| to.iter().map(move |b| (*a, *b)));
-        self.at_end(Subject::Links(pairs.collect()))
+        self.once_card_reached(Subject::Links(pairs.collect()))
     }
 
     /// A line or a bar of the chart. The chart is large on the way to the card too, and the sentence appears at it.

@@ -50,7 +50,7 @@ impl<P: Protocol> Card<P> {
     }
 
     /// Time goes by quickly on the way to it, because no single message matters.
-    pub const fn skimmed(mut self) -> Self {
+    pub const fn fast_forward(mut self) -> Self {
         self.step.skims = true;
         self
     }
@@ -65,15 +65,21 @@ impl<P: Protocol> Card<P> {
         Self { is_told: Some(is_told), ..self }
     }
 
-    /// It offers *Replay without …*: the same acts with these parameters changed. So long `after` the card, `outcome`
-    /// says how each of the two runs ended. Its words are in the lesson's prose under `without.<id>`.
-    pub const fn replay(
+    /// The card offers *Replay without …*: the same acts with these settings changed. `outcome` says how each of the two
+    /// runs ended. The offer's text is in the lesson's prose under `without.<id>`.
+    pub const fn offer_replay(
         self,
-        params: &'static [(&'static str, i64)],
-        after: Micros,
+        settings: &'static [(&'static str, i64)],
         outcome: fn(&World<P>, Lang) -> String,
     ) -> Self {
-        Self { replay: Some((Without::new(self.step.id, params, after), outcome)), ..self }
+        Self { replay: Some((Without::new(self.step.id, settings, Micros::ZERO), outcome)), ..self }
+    }
+
+    /// Lets both runs of [`Self::offer_replay`] go on for so long after the card, before their outcomes are compared.
+    pub const fn compare_outcomes_after(mut self, after: Micros) -> Self {
+        let Some((replay, _)) = &mut self.replay else { panic!("call `offer_replay` first") };
+        replay.after = after;
+        self
     }
 
     pub(super) fn outcome(&self, world: &World<P>, lang: Lang) -> Option<String> {

@@ -113,8 +113,8 @@ fn discs(table: &NodeTable, alike: &[NodeId], others: &[NodeId]) -> Vec<Zone> {
     let mut place = |id: NodeId, x: f64, y: f64, abreast: usize| {
         let y = CAPTION_PART + y * (1.0 - 2.0 * CAPTION_PART);
         let width_px = f64::min(CAPTIONS_PX / abreast as f64, CAPTION_PX_MAX);
-        let spot = Spot::new([x, y, x, y], width_px, 0);
-        zones.push(Zone::new(Form::Line, [id], spot, spot));
+        let spot = Spot::on_stage().x(x).y(y).box_width_px(width_px);
+        zones.push(Zone::of(Form::Line, [id]).on_laptop(spot).on_phone(spot));
     };
     if table.form == Form::Line && alike.len().max(others.len()) <= ABREAST_MAX {
         for (row, y) in [(others, 0.0), (alike, 1.0)] {

@@ -31,10 +31,10 @@ pub struct Entry {
 
 /// An entry together with its subject.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct Update {
     /// The subject.
     pub node: NodeId,
-    /// The entry.
     pub entry: Entry,
 }
 

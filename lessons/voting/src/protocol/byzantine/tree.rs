@@ -68,8 +68,8 @@ impl Path {
 
 /// The order that a lieutenant received or assumed on a path.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Heard {
-    /// The order.
     pub order: Order,
     /// True when nothing came in time, so that it is the default.
     pub missing: bool,

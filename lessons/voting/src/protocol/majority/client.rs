@@ -11,10 +11,10 @@ const INPUT_MAX: u64 = 100;
 
 /// An input that is being computed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Waiting {
     /// Its number.
     pub round: u64,
-    /// The input.
     pub input: Input,
     /// The voters' outputs.
     pub outputs: Vec<(NodeId, Output)>,

@@ -10,17 +10,17 @@ pub const QUEUE_MAX: usize = 32;
 
 /// A representative's answer to an inquiry.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Answer {
     /// The representative.
     pub from: NodeId,
-    /// Its version.
     pub version: Version,
-    /// Its value.
     pub value: u64,
 }
 
 /// How far a request got.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub enum Phase {
     /// Until r votes have answered.
     Inquiring(Vec<Answer>),
@@ -28,7 +28,6 @@ pub enum Phase {
     Asking {
         /// The version that the update makes.
         version: Version,
-        /// The value.
         value: u64,
         /// The representatives that agreed.
         agreed: Vec<NodeId>,
@@ -39,10 +38,10 @@ pub enum Phase {
 
 /// The request that a client is at.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Waiting {
     /// Its number.
     pub op: u64,
-    /// The request.
     pub request: Request,
     /// How often it has asked in this phase.
     pub attempts: u32,

@@ -5,6 +5,7 @@ use engine::sim::{Cx, NodeId};
 
 /// An update that a representative agreed to.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Intention {
     /// Whose update.
     pub client: NodeId,
@@ -12,7 +13,6 @@ pub struct Intention {
     pub op: u64,
     /// The version that it makes.
     pub version: Version,
-    /// The value.
     pub value: u64,
 }
 
