@@ -1,8 +1,8 @@
 //! The page: Yew components, and the only folder that names yew, web-sys and gloo.
 //!
 //! [`app::App`] routes between the home page and a lesson. The lesson page owns the run; panels take plain data and
-//! emit an [`act::Act`] for each of the reader's actions, so each panel can be mounted and tested in isolation.
-//! Routes and actions are plain data too, and compile natively. The folders are layers: see ARCHITECTURE.md.
+//! emit a `Command` for each of the reader's actions, so each panel can be mounted and tested in isolation.
+//! Routes and commands are plain data too, and are tested natively. The folders are layers: see ARCHITECTURE.md.
 
 mod compat;
 

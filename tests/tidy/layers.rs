@@ -65,11 +65,13 @@ const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
 const UI_COMPAT: &str = "src/ui/compat/";
 const UI: &str = "src/ui/";
 /// The files that name a later layer, each for the sake of a released item.
-const UPWARD: [(&str, &str); 2] = [
+const UPWARD: [(&str, &str); 3] = [
     // `Chunk::fetch` works without `ui::start`.
     ("src/ui/browser/chunks.rs", "wiring"),
     // `ui::lab::pages`.
     ("src/ui/lab/mod.rs", "pages"),
+    // `ui::lesson_page::Ask`.
+    ("src/ui/lesson_page/mod.rs", "compat"),
 ];
 
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.

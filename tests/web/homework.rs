@@ -11,8 +11,8 @@ use netsplit::lessons;
 use netsplit::session::{Params, TaskView};
 use netsplit::sim::ENGINE_VERSION;
 use netsplit::strings::LabStrings;
-use netsplit::ui::act::Act;
 use netsplit::ui::app::App;
+use netsplit::ui::lesson_page::Command;
 use netsplit::ui::pages::PageLoader;
 use netsplit::ui::panels::prose::Prose;
 use netsplit::ui::panels::setup::Specs;
@@ -115,7 +115,7 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
     let entry = lessons::find("raft").expect("raft");
     let acts = Rc::new(RefCell::new(Vec::new()));
     let (kept, _refusing) = (acts.clone(), Refusing::new());
-    let on = Callback::from(move |act: Act| kept.borrow_mut().push(act));
+    let on = Callback::from(move |act: Command| kept.borrow_mut().push(act));
     let props = |solved: &[&'static str]| {
         yew::props!(netsplit::ui::panels::story_column::Props {
             lesson: "raft",
@@ -134,9 +134,9 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
     let mut column = Mounted::<StoryColumn>::with(props(&["two-terms"])).await;
     column.update(props(&["two-terms", "lost-entry"])).await;
     let acts = acts.borrow();
-    let warned = acts.iter().filter(|act| **act == Act::Warn(EN.actions().unkept));
+    let warned = acts.iter().filter(|act| **act == Command::Warn(EN.actions().unkept));
     assert_eq!(warned.count(), 1);
-    let praised = acts.iter().filter(|act| matches!(act, Act::Notice(_)));
+    let praised = acts.iter().filter(|act| matches!(act, Command::NotifySuccess(_)));
     assert_eq!(praised.count(), 2);
     let runs = solved_before("raft");
     assert!(runs.len() == 2 && runs.iter().all(|solved| solved.link.is_some()));

@@ -1,4 +1,5 @@
 //! What the inspector shows beyond the state: the client history and the code, in a browser.
+#![allow(deprecated, reason = "panels that were released as functions are tested through their adapters")]
 
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::{EN, Mounted, click, fresh, press};
@@ -10,6 +11,7 @@ use netsplit::session::{
 use netsplit::sim::{MessageId, Micros, NodeId, RecordId};
 use netsplit::strings::DiagramStrings;
 use netsplit::ui::act::{Act, EventQuery};
+use netsplit::ui::lesson_page::Command;
 use netsplit::ui::panels::code::CodePanel;
 use netsplit::ui::panels::history::history;
 use netsplit::ui::panels::inspector::{Inspector, Queries};
@@ -23,7 +25,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A callback that keeps what it is called with.
-fn recorder() -> (Callback<Act>, Rc<RefCell<Vec<Act>>>) {
+fn recorder<T: 'static>() -> (Callback<T>, Rc<RefCell<Vec<T>>>) {
     let acts = Rc::new(RefCell::new(Vec::new()));
     let kept = acts.clone();
     (Callback::from(move |act| kept.borrow_mut().push(act)), acts)
@@ -256,7 +258,7 @@ async fn a_cut_is_moved_by_keys_and_says_at_once_whether_it_is_consistent() {
     assert!(value(1, "aria-valuetext").contains("event 5"));
     assert!(panel.text(".cut-table tbody tr:last-child").contains("event 5"));
     panel.click(".cut-messages button").await;
-    assert_eq!(*acts.borrow(), [Act::Why(RecordId(5))]);
+    assert_eq!(*acts.borrow(), [Command::ShowCauses(RecordId(5))]);
 
     press(&handle(0), "End").await;
     assert!(verdict(&panel).starts_with(strings.cut_consistent));
@@ -317,7 +319,7 @@ async fn the_waterfall_has_a_row_for_each_span_that_keys_reach() {
     assert_eq!(focused.as_deref(), Some("span-2"));
     press(&panel.one("#span-2"), "Enter").await;
     press_pointer(&panel.one("#span-1")).await;
-    let seek = |ms| Act::SeekTime(Micros::from_ms(ms));
+    let seek = |ms| Command::SeekTime(Micros::from_ms(ms));
     assert_eq!(*acts.borrow(), [seek(200), seek(150)]);
     panel.update(props(Vec::new())).await;
     assert!(panel.all(".waterfall__svg").is_empty());

@@ -1,4 +1,5 @@
 //! The panels of a lesson, mounted in a browser: the inspector's and the story's.
+#![allow(deprecated, reason = "panels that were released as functions are tested through their adapters")]
 
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::type_into;
@@ -14,6 +15,7 @@ use netsplit::session::{
 };
 use netsplit::sim::{MessageId, Micros, NodeId, RecordId};
 use netsplit::ui::act::{Act, EventQuery, Window};
+use netsplit::ui::lesson_page::Command;
 use netsplit::ui::panels::checks::checks_panel;
 use netsplit::ui::panels::events::EventsPanel;
 use netsplit::ui::panels::inspector::{Inspector, Queries};
@@ -31,7 +33,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
 /// A callback that keeps what it is called with.
-fn recorder() -> (Callback<Act>, Rc<RefCell<Vec<Act>>>) {
+fn recorder<T: 'static>() -> (Callback<T>, Rc<RefCell<Vec<T>>>) {
     let acts = Rc::new(RefCell::new(Vec::new()));
     let kept = acts.clone();
     (Callback::from(move |act| kept.borrow_mut().push(act)), acts)
@@ -107,7 +109,7 @@ async fn tabs_follow_the_arrow_keys_round_the_ends() {
     assert_eq!(selected(), "tab-state");
 }
 
-fn inspector(on: Callback<Act>, properties: Vec<PropertyView>) -> netsplit::ui::panels::inspector::Props {
+fn inspector(on: Callback<Command>, properties: Vec<PropertyView>) -> netsplit::ui::panels::inspector::Props {
     yew::props!(netsplit::ui::panels::inspector::Props {
         lesson: "raft",
         revision: 0,
@@ -223,7 +225,7 @@ async fn events_seek_ask_why_and_filter() {
     assert_eq!(panel.all("tr.event--lit").len(), 1);
     panel.click("tbody td:first-child button").await;
     panel.click("tbody td:last-child button").await;
-    assert_eq!(*acts.borrow(), [Act::Seek(9), Act::Why(RecordId(7))]);
+    assert_eq!(*acts.borrow(), [Command::SeekStep(9), Command::ShowCauses(RecordId(7))]);
     choose(&panel.all("select")[0], 2).await;
     choose(&panel.all("select")[1], 3).await;
     let last = asked.borrow().last().cloned().expect("asked");
@@ -256,7 +258,7 @@ async fn an_arrow_of_the_space_time_diagram_asks_why_and_the_window_can_be_widen
     assert_eq!(panel.all(".arrow--lit").len(), 1);
     press_pointer(&panel.one(".arrow--lit")).await;
     press_pointer(&panel.one(".arrow--lost")).await;
-    let why = |id| Act::Why(RecordId(id));
+    let why = |id| Command::ShowCauses(RecordId(id));
     assert_eq!(*acts.borrow(), [why(5), why(6)]);
     click(&panel.named(EN.actions().zoom_out)).await;
     let windows = windows.borrow();
@@ -294,7 +296,7 @@ async fn press_pointer(element: &web_sys::Element) {
 // The story
 
 /// Raft's first two cards, of which the run has come to so many.
-fn two_cards(reached: usize, way: Way, showing: Showing, on: &Callback<Act>) -> story::Props {
+fn two_cards(reached: usize, way: Way, showing: Showing, on: &Callback<Command>) -> story::Props {
     let step = |index: usize, id| StoryView {
         id,
         reached: (index < reached).then_some((7, Micros::from_ms(3))),
@@ -318,7 +320,7 @@ async fn the_story_follows_the_run_and_can_be_turned() {
     let title = |panel: &Mounted<StoryPanel>| panel.text(".story__step h2");
     assert_eq!(title(&panel), prose().title("story.boot").as_str());
     click(&panel.named(EN.story_continue)).await;
-    assert_eq!(*acts.borrow(), [Act::Continue]);
+    assert_eq!(*acts.borrow(), [Command::Continue]);
     // A card that nobody could read yet stays while the reader plays; where the story drives, it may go.
     panel.update(props(2, Way::Plays)).await;
     yew::scheduler::flush().await;
@@ -329,12 +331,12 @@ async fn the_story_follows_the_run_and_can_be_turned() {
     yew::scheduler::flush().await;
     assert_eq!(title(&panel), prose().title("story.timeout").as_str());
     click(&panel.named(EN.story_back)).await;
-    assert_eq!(acts.borrow().last(), Some(&Act::StoryBack));
+    assert_eq!(acts.borrow().last(), Some(&Command::Back));
     assert_eq!(panel.text(".story__ahead"), "");
     panel.update(props(1, Way::Stuck(false))).await;
     assert_eq!(panel.text(".story__ahead"), EN.actions().story_stuck);
     click(&panel.named(EN.story_again)).await;
-    assert_eq!(acts.borrow().last(), Some(&Act::Rerun));
+    assert_eq!(acts.borrow().last(), Some(&Command::Restart));
 }
 
 #[wasm_bindgen_test]
@@ -422,7 +424,7 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
     column.update(props(Some(44))).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     let title = prose().title("task.two-terms");
-    let told = Act::Notice(fill(EN.actions().task_solved_now, &[&title]));
+    let told = Command::NotifySuccess(fill(EN.actions().task_solved_now, &[&title]));
     assert_eq!(*acts.borrow(), [told], "told once");
     column.update(props(None)).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
@@ -480,7 +482,7 @@ async fn the_set_up_refuses_what_is_no_number_and_restarts_with_the_rest() {
     choose(&panel.one("select[data-key=nodes]"), 0).await;
     click(&submit).await;
     let params = params.with(raft().params, "nodes", 3).expect("three nodes");
-    assert_eq!(*acts.borrow(), [Act::Restart { params, seed: 12 }]);
+    assert_eq!(*acts.borrow(), [Command::RestartWith { params, seed: 12 }]);
 }
 
 #[wasm_bindgen_test]
@@ -511,7 +513,7 @@ async fn a_choice_has_what_means_something_in_the_run() {
     click(&panel.one("[type=submit]")).await;
     let params = params.with(voting.params, "variant", offered[1]);
     let params = params.expect("it is a variant");
-    assert_eq!(*acts.borrow(), [Act::Restart { params, seed: 5 }]);
+    assert_eq!(*acts.borrow(), [Command::RestartWith { params, seed: 5 }]);
 }
 
 #[wasm_bindgen_test]

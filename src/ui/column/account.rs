@@ -2,8 +2,7 @@
 
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::roving::use_roving;
 use kit::session::{AccountLine, Chapter, Report};
 use std::rc::Rc;
@@ -23,8 +22,7 @@ pub struct Props {
     pub marked_step: Option<u32>,
     /// A button for a request. It is offered where nothing has followed, since a request may need what was broken.
     pub request: Option<Html>,
-    pub on: Callback<Act>,
-    pub on_play: Callback<PlayAct>,
+    pub on: Callback<Command>,
 }
 
 /// After a playground's suggestions it shows only their sentences at first, because lines would scroll those away.
@@ -78,7 +76,7 @@ fn foot(props: &Props, chapter: &Chapter, strings: &PlayStrings) -> Html {
     let report = &props.report;
     let is_empty = chapter.lines.is_empty() && report.gauges.is_empty();
     let skip = report.next_at.map(|at| {
-        let onclick = props.on_play.reform(move |_: MouseEvent| PlayAct::SkipTo(at));
+        let onclick = props.on.reform(move |_: MouseEvent| Command::SkipTo(at));
         html! { <button type="button" class="btn btn--link" data-role="to-next" {onclick}>{ strings.skip }</button> }
     });
     html! {
@@ -100,7 +98,7 @@ struct ChapterProps {
     /// Only the last chapter has one.
     foot: Option<Html>,
     marked_step: Option<u32>,
-    on: Callback<Act>,
+    on: Callback<Command>,
 }
 
 #[component]
@@ -109,7 +107,7 @@ fn ChapterView(props: &ChapterProps) -> Html {
     let is_opened = use_state_eq(|| false);
     let (set_opened, opens) = (is_opened.setter(), !*is_opened);
     let line = |line: &Rc<AccountLine>| {
-        let seek = Act::Seek(line.step + 1);
+        let seek = Command::SeekStep(line.step + 1);
         html! {
             <li class={classes!("account__line", line.is_major.then_some("account__line--major"))}>
                 <button type="button" title={strings.go_to} aria-current={(props.marked_step == Some(line.step)).then_some("true")}

@@ -3,7 +3,7 @@
 use crate::session::TaskCondition;
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
@@ -21,8 +21,8 @@ pub struct Props {
     pub task: &'static str,
     /// Asks the run.
     pub query: ConditionsQuery,
-    /// Takes the wish to undo what lost a condition.
-    pub on_play: Callback<PlayAct>,
+    /// Called with the command to undo what lost a condition.
+    pub on: Callback<Command>,
 }
 
 /// The conditions, as boxes.
@@ -49,7 +49,7 @@ pub fn Conditions(props: &Props) -> Html {
                 </span>
                 if first_lost == Some(place) {
                     <button type="button" class="btn" data-role="undo-loss" title={strings.undo_loss_hint}
-                        onclick={props.on_play.reform(move |_| PlayAct::UndoLoss(task))}>{ strings.undo }</button>
+                        onclick={props.on.reform(move |_| Command::UndoUntilSolvable(task))}>{ strings.undo }</button>
                 }
             </li>
         }

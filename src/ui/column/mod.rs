@@ -23,8 +23,7 @@ use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::prose::Prose;
 use crate::ui::browser::settings::{Prefs, use_prefs};
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 pub use crate::ui::model::modes::{BUILD_TAB, MEASURE_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, PRACTICE_TAB, READING_TAB};
 use crate::ui::site::progress::keep_solved;
@@ -80,12 +79,9 @@ pub struct Props {
     /// The name of the tab that is shown.
     #[prop_or(STORY_TAB)]
     pub tab: &'static str,
-    /// Asks for the tab of that name.
+    /// Whether the card offers *Replay without …*.
     #[prop_or_default]
-    pub on_tab: Callback<&'static str>,
-    /// Begins the replay that the card offers.
-    #[prop_or_default]
-    pub on_without: Option<Callback<()>>,
+    pub offers_replay_without: bool,
     /// The question that has taken the card's place.
     pub prediction: Option<PredictionView>,
     /// The tasks and whether this run solves them.
@@ -93,9 +89,6 @@ pub struct Props {
     /// Gives the conditions of a task.
     #[prop_or(Callback::from(|_| Vec::new()))]
     pub conditions: ConditionsQuery,
-    /// Called with the requests of free play.
-    #[prop_or_default]
-    pub on_play: Callback<PlayAct>,
     /// What followed the reader's act: in the tab of free play, below a task, or in the place of the story's card.
     #[prop_or_default]
     pub play: Option<Html>,
@@ -124,7 +117,7 @@ pub struct Props {
     #[prop_or(Callback::from(|()| None))]
     pub link: Callback<(), Option<String>>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The story column.
@@ -141,7 +134,7 @@ pub fn StoryColumn(props: &Props) -> Html {
         tab => tab,
     };
     let place = ids.iter().position(|id| *id == part).unwrap_or(ids.len() - 1);
-    let on_select = props.on_tab.reform(move |place: usize| ids[place]);
+    let on_select = props.on.reform(move |place: usize| Command::ShowTab(ids[place]));
     let coming = use_chunks(if place < 2 { &[] } else { &[Chunk::Panels] });
     let content = match (place, TABS_SLOT.get()) {
         (0, _) => story(props),
@@ -240,10 +233,10 @@ fn save_solved(strings: &Strings, props: &Props) {
     let is_own = |id: &&&str| props.task.as_deref() == Some(**id);
     for id in new.iter().filter(|id| !is_own(id)).chain(new.iter().filter(is_own)) {
         let title = prose.title(&format!("task.{id}"));
-        on.emit(Act::Notice(fill(strings.actions().task_solved_now, &[&title])));
+        on.emit(Command::NotifySuccess(fill(strings.actions().task_solved_now, &[&title])));
     }
     if !kept && !TOLD.replace(true) {
-        on.emit(Act::Warn(strings.actions().unkept));
+        on.emit(Command::Warn(strings.actions().unkept));
     }
 }
 
@@ -258,9 +251,8 @@ fn after(props: &Props) -> After {
         lesson: props.lesson,
         tasks: track_tasks(props).into(),
         variant: variant.map(|choice| &choice.label),
-        track: next_track(props).map(|(track, act)| (&track.title, act)),
-        on_tab: props.on_tab.clone(),
-        on_task: props.on_play.reform(PlayAct::StartTask),
+        track: next_track(props).map(|(track, command)| (&track.title, command)),
+        on: props.on.clone(),
     }
 }
 
@@ -271,6 +263,6 @@ fn story(props: &Props) -> Html {
     let asked = props.prediction.clone().filter(|_| is_in_story(props));
     html! {
         <StoryPanel story={props.story.clone()} watched={props.watched.clone()} way={props.way} showing={props.showing}
-            on_without={props.on_without.clone()} followed={props.play.clone()} {asked} {after} {prose} {on} />
+            offers_replay_without={props.offers_replay_without} followed={props.play.clone()} {asked} {after} {prose} {on} />
     }
 }

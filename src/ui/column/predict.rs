@@ -5,12 +5,12 @@ use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
 use crate::strings::Strings;
 use crate::ui::browser::prose::{Prose, halves, prose_text};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// The question, its options and, once answered, the actual outcome with an explanation.
-pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Act>) -> Html {
+pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let id = format!("predict.{}", prediction.id);
     let (title, html) = prose.get(&id).unwrap_or_default();
@@ -22,7 +22,7 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
         html! {
             <li>
                 <button type="button" class={class} disabled={prediction.answer.is_some()}
-                    onclick={on.reform(move |_| Act::Answer(index))}>
+                    onclick={on.reform(move |_| Command::Answer(index))}>
                     { sign.map(icon) }
                     <span>{ text.get(lang) }</span>
                 </button>
@@ -53,10 +53,10 @@ fn outcome(
     lang: Lang,
     prediction: &PredictionView,
     (explanation, replies): (&'static str, &'static str),
-    on: &Callback<Act>,
+    on: &Callback<Command>,
 ) -> Html {
     let strings = Strings::of(lang);
-    let go_on = on.reform(|_: MouseEvent| Act::PassQuestion);
+    let go_on = on.reform(|_: MouseEvent| Command::DismissQuestion);
     let Some(answer) = prediction.answer else {
         return html! {
             <>

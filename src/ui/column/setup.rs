@@ -7,7 +7,7 @@ use crate::session::{EDITION, Param, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::stories::{STORY, running_demonstration};
 use crate::ui::widgets::param_field;
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub struct Props {
     #[prop_or_default]
     pub course: Option<Rc<Part>>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The values that the reader has entered in the form.
@@ -74,7 +74,7 @@ pub fn SetupPanel(props: &Props) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             if let Ok(seed) = seed {
-                on.emit(Act::Restart { params: params.clone(), seed });
+                on.emit(Command::RestartWith { params: params.clone(), seed });
             }
         }
     };

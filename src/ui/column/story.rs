@@ -9,9 +9,9 @@ use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::prose::{Prose, prose_text, reading_ms};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
 use crate::ui::model::cards::next_card;
 pub use crate::ui::model::cards::{Showing, Way};
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -38,9 +38,9 @@ pub struct Props {
     /// Which card is shown.
     #[prop_or_default]
     pub showing: Showing,
-    /// Begins the replay that the card offers.
+    /// Whether the card offers *Replay without …*.
     #[prop_or_default]
-    pub on_without: Option<Callback<()>>,
+    pub offers_replay_without: bool,
     /// The question that has taken the card's place.
     #[prop_or_default]
     pub asked: Option<PredictionView>,
@@ -51,7 +51,7 @@ pub struct Props {
     #[prop_or_default]
     pub after: After,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The follow-ups offered at the end of the story.
@@ -63,12 +63,10 @@ pub struct After {
     pub tasks: Rc<[TaskView]>,
     /// The first broken variant, if the lesson has one.
     pub variant: Option<&'static Text>,
-    /// The title of the lesson's next story, and the act that begins it.
-    pub track: Option<(&'static Text, Act)>,
-    /// Opens a tab of the story column by its name.
-    pub on_tab: Callback<&'static str>,
-    /// Begins the task of that name.
-    pub on_task: Callback<&'static str>,
+    /// The title of the lesson's next story, and the command that begins it.
+    pub track: Option<(&'static Text, Command)>,
+    /// Called to open a tab or to start a task.
+    pub on: Callback<Command>,
 }
 
 /// One card of the story, above the buttons that turn it.
@@ -115,7 +113,7 @@ pub struct Cards {
     watched: fn(&Strings, &Props) -> Option<Html>,
     card: fn(Lang, &Props, Option<usize>) -> Option<Html>,
     progress: fn(&Strings, &Props, usize) -> Html,
-    pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Act>) -> Html,
+    pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Command>) -> Html,
     ahead: fn(&Strings, &Props) -> &'static str,
     next: fn(Lang, &Props) -> Html,
     reading_ms: fn(&Props, usize) -> f64,
@@ -177,7 +175,7 @@ fn incident(strings: &Strings, props: &Props) -> Html {
         return Html::default();
     };
     html! {
-        <details class="incident" ontoggle={props.on.reform(|_: Event| Act::MoreWords)}>
+        <details class="incident" ontoggle={props.on.reform(|_: Event| Command::LoadAllProse)}>
             <summary>{ title }</summary>
             if html.is_empty() {
                 <p class="quiet" role="status">{ strings.words_coming }</p>
@@ -254,8 +252,8 @@ fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
         <article class="story__step" key={step.id} data-story={step.id} {hidden}>
             <h2>{ title }</h2>
             { sentences(html, told) }
-            if let Some(on_without) = &props.on_without {
-                <button type="button" class="btn story__without" onclick={on_without.reform(|_| ())}>
+            if props.offers_replay_without {
+                <button type="button" class="btn story__without" onclick={props.on.reform(|_| Command::ReplayWithout)}>
                     { icon(Sign::Restart) }{ props.prose.title(&format!("without.{}", step.id)) }
                 </button>
             }
@@ -285,15 +283,15 @@ fn prompt(strings: &Strings, props: &Props, step: &StoryView) -> Html {
 /// The two buttons that turn the story. They are always in the same place.
 fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
     let strings = Strings::of(lang);
-    let (name, sign, act) = match (props.way, props.showing) {
-        (_, Showing::Without(_)) => (RETURN.get(lang), Sign::Onward, Act::Continue),
-        (Way::Driven(_), _) => (strings.pause, Sign::Pause, Act::Pause),
-        (Way::Stuck(true), _) => (strings.story_repair, Sign::Onward, Act::Repair),
-        (Way::Stuck(false), _) => (strings.story_again, Sign::Restart, Act::Rerun),
-        (Way::Asks(false), _) => (strings.story_question, Sign::Onward, Act::Continue),
-        (Way::Asks(true), _) => (SKIP.get(lang), Sign::Onward, Act::Continue),
-        _ if is_opening => (strings.story_begin, Sign::Onward, Act::Continue),
-        _ => (strings.story_continue, Sign::Onward, Act::Continue),
+    let (name, sign, command) = match (props.way, props.showing) {
+        (_, Showing::Without(_)) => (RETURN.get(lang), Sign::Onward, Command::Continue),
+        (Way::Driven(_), _) => (strings.pause, Sign::Pause, Command::Pause),
+        (Way::Stuck(true), _) => (strings.story_repair, Sign::Onward, Command::RepairAndContinue),
+        (Way::Stuck(false), _) => (strings.story_again, Sign::Restart, Command::Restart),
+        (Way::Asks(false), _) => (strings.story_question, Sign::Onward, Command::Continue),
+        (Way::Asks(true), _) => (SKIP.get(lang), Sign::Onward, Command::Continue),
+        _ if is_opening => (strings.story_begin, Sign::Onward, Command::Continue),
+        _ => (strings.story_continue, Sign::Onward, Command::Continue),
     };
     let next = CARDS_SLOT.get().filter(|_| props.showing == Showing::Summary && !matches!(props.way, Way::Driven(_)));
     let reached = props.story.iter().filter(|step| step.reached.is_some()).count();
@@ -302,7 +300,7 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
         <div class="story__drive">
             if !is_opening {
                 <button type="button" class="btn btn--icon story__back" aria-label={strings.story_back} title={strings.story_back}
-                    aria-disabled={is_first.then_some("true")} onclick={props.on.reform(|_: MouseEvent| Act::StoryBack)}>
+                    aria-disabled={is_first.then_some("true")} onclick={props.on.reform(|_: MouseEvent| Command::Back)}>
                     { icon(Sign::Backward) }
                 </button>
             }
@@ -311,7 +309,7 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
             } else {
                 // While a question is shown, its options are the thing to press.
                 <button type="button" class={classes!("btn", "story__onward", props.asked.is_none().then_some("btn--primary"))}
-                    title={strings.story_key} onclick={props.on.reform(move |_: MouseEvent| act.clone())}>
+                    title={strings.story_key} onclick={props.on.reform(move |_: MouseEvent| command.clone())}>
                     { name }{ icon(sign) }
                 </button>
             }

@@ -8,7 +8,7 @@ use crate::session::{StoryView, asked_rule};
 use crate::strings::Strings;
 use crate::ui::browser::enrolment;
 use crate::ui::browser::prose::prose_text;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::route::{LessonRoute, is_level};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
@@ -24,9 +24,9 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
         return Html::default();
     };
-    let After { lesson, tasks, variant, track, on_tab, on_task } = &props.after;
-    let button = |on: &Callback<&'static str>, name: &'static str, words: String| {
-        let press = on.reform(move |_: MouseEvent| name);
+    let After { lesson, tasks, variant, track, on } = &props.after;
+    let button = |command: Command, words: String| {
+        let press = on.reform(move |_: MouseEvent| command.clone());
         html! { <li><button type="button" class="btn" onclick={press}>{ words }</button></li> }
     };
     // Unsolved tasks come first.
@@ -37,14 +37,14 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
         let title = props.prose.title(&format!("task.{}", task.id));
         let words = fill(strings.actions().end_task, &[&title]);
         // A level of *Design a system* has a page of its own.
-        if is_level(task.id) { button(on_tab, TASKS_TAB, words) } else { button(on_task, task.id, words) }
+        button(if is_level(task.id) { Command::ShowTab(TASKS_TAB) } else { Command::StartTask(task.id) }, words)
     });
     let build = rules.first().map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
-        button(on_tab, BUILD_TAB, fill(strings.actions().end_build, &[&title]))
+        button(Command::ShowTab(BUILD_TAB), fill(strings.actions().end_build, &[&title]))
     });
-    let variant =
-        variant.map(|name| button(on_tab, VARIANTS_TAB, fill(strings.actions().end_variant, &[name.get(lang)])));
+    let variant = variant
+        .map(|name| button(Command::ShowTab(VARIANTS_TAB), fill(strings.actions().end_variant, &[name.get(lang)])));
     html! {
         <section class="story__end" tabindex="-1" aria-label={title}>
             <h2>{ title }</h2>
@@ -53,7 +53,7 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
                 { for tasks }
                 { for build.or(variant) }
                 if track.is_some() { <li>{ next_lesson(lang, lesson, "btn") }</li> }
-                <li><button type="button" class="btn btn--quiet" data-role="restart-story" onclick={props.on.reform(|_: MouseEvent| Act::Rerun)}>
+                <li><button type="button" class="btn btn--quiet" data-role="restart-story" onclick={props.on.reform(|_: MouseEvent| Command::Restart)}>
                     { icon(Sign::Restart) }{ strings.story_again }
                 </button></li>
             </ul>
@@ -63,7 +63,7 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
 
 /// What takes the place of *Continue*: practice, if the lesson has any, and what comes next.
 pub fn next(lang: Lang, props: &Props) -> Html {
-    let onclick = props.after.on_tab.reform(|_| PRACTICE_TAB);
+    let onclick = props.after.on.reform(|_| Command::ShowTab(PRACTICE_TAB));
     html! {
         <>
             if lessons::practice::IDS.contains(&props.after.lesson) {
@@ -77,11 +77,11 @@ pub fn next(lang: Lang, props: &Props) -> Html {
 /// The next story, or after the last one the next lesson.
 fn next_story(lang: Lang, props: &Props) -> Html {
     let class = "btn btn--primary story__onward story__next";
-    let Some((title, act)) = props.after.track.clone() else {
+    let Some((title, command)) = props.after.track.clone() else {
         return next_lesson(lang, props.after.lesson, class);
     };
     html! {
-        <button type="button" {class} onclick={props.on.reform(move |_: MouseEvent| act.clone())}>
+        <button type="button" {class} onclick={props.on.reform(move |_: MouseEvent| command.clone())}>
             { fill(NEXT_STORY.get(lang), &[title.get(lang)]) }{ icon(Sign::Onward) }
         </button>
     }

@@ -10,7 +10,7 @@ use crate::i18n::fill;
 use crate::session::asked_rule;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::lab::{Lab, Panel};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::story_progress::StoryId;
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
     let button = |(tab, name): (&'static str, &'static str)| {
         html! {
             <button type="button" class="btn" data-section={tab} aria-pressed={(tab == props.tab).to_string()}
-                onclick={props.on_tab.reform(move |_: MouseEvent| tab)}>{ name }</button>
+                onclick={props.on.reform(move |_: MouseEvent| Command::ShowTab(tab))}>{ name }</button>
         }
     };
     Some(html! { <p class="sections">{ for sections.into_iter().map(button) }</p> })
@@ -79,13 +79,13 @@ fn build(prefs: &Prefs, props: &Props) -> Html {
     // Pass lines only if this run has some: the name alone would denote the correct ones.
     let detail = built.map_or_else(|| asked.unwrap_or_default().to_owned(), |built| built.word());
     let solved = prefs.strings().actions().task_solved_now;
-    let say = props.on.reform(move |task: String| Act::Notice(fill(solved, &[&task])));
+    let say = props.on.reform(move |task: String| Command::NotifySuccess(fill(solved, &[&task])));
     let tasks: Vec<&'static str> = props.tasks.iter().map(|task| task.id).collect();
     let on = props.on.clone();
     let hand_in = Callback::from(move |rule: &'static str| {
         let mut tasks = tasks.iter().copied();
         if let Some(task) = tasks.find(|task| asked_rule(task) == Some(rule)) {
-            on.emit(Act::HandIn(task));
+            on.emit(Command::HandIn(task));
         }
     });
     html! {

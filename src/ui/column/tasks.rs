@@ -14,8 +14,7 @@ use crate::ui::browser::focus::{come_to, is_on_page};
 use crate::ui::browser::prose::prose_text;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::storage::{self, use_other_tabs};
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::route::{LessonRoute, Page, is_level};
 
 use crate::ui::model::warm_ups::warm_up_suffix;
@@ -40,7 +39,7 @@ fn use_coming_to(props: &Props) {
     let on = props.on.clone();
     use_effect_with((props.task.clone(), props.prose.is_whole()), move |(task, is_whole)| match (task, is_whole) {
         (Some(_), true) if !is_on_page("#tab-tasks:focus") => come_to(".task--asked"),
-        (Some(_), false) => on.emit(Act::MoreWords),
+        (Some(_), false) => on.emit(Command::LoadAllProse),
         _ => {}
     });
 }
@@ -90,7 +89,7 @@ pub fn TasksPanel(props: &Props) -> Html {
             if enrolment::seed(props.seed) != props.seed {
                 <p class="notice" data-role="foreign-seed">
                     { FOREIGN_SEED.get(lang) }{ " " }
-                    <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Act::NewSeed)}>{ strings.actions().new_seed }</button>
+                    <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Command::RestartWithNewSeed)}>{ strings.actions().new_seed }</button>
                 </p>
             }
             { progress::frame_warning("notice", lang) }
@@ -147,7 +146,7 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
                 <details class="task__goal" open={!(props.is_at_work && is_phone())}>
                     <summary>{ PlayStrings::of(lang).task_text }</summary>{ prose_text(goal) }
                 </details>
-                <Conditions task={id} query={&props.conditions} on_play={&props.on_play} />
+                <Conditions task={id} query={&props.conditions} on={&props.on} />
                 { hint }
             } else {
                 { prose_text(goal) }{ hint }
@@ -160,13 +159,13 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
             if solved && task.solved.is_none() { <p class="quiet">{ strings.more().task_solved_before }</p> }
             if let Some(step) = task.solved {
                 <p class="task__fit">
-                    <button type="button" class="btn btn--link" onclick={props.on.reform(move |_| Act::Seek(step))}>
+                    <button type="button" class="btn btn--link" onclick={props.on.reform(move |_| Command::SeekStep(step))}>
                         { fill(strings.more().task_solved_here, &[&step.to_string()]) }
                     </button>
                 </p>
             }
             if solved {
-                <button type="button" class="btn" data-role="hand-in" onclick={props.on.reform(move |_| Act::HandIn(id))}>{ strings.more().hand_in_open }</button>
+                <button type="button" class="btn" data-role="hand-in" onclick={props.on.reform(move |_| Command::HandIn(id))}>{ strings.more().hand_in_open }</button>
             }
         </li>
     }
@@ -178,7 +177,7 @@ fn start(lang: Lang, props: &Props, id: &'static str, is_current: bool) -> Html 
     html! {
         <p class="task__fit">
             if is_current { <span class="quiet">{ more.task_unfit }</span> }
-            <button type="button" class="btn" data-role="make-current" onclick={props.on_play.reform(move |_| PlayAct::StartTask(id))}>
+            <button type="button" class="btn" data-role="make-current" onclick={props.on.reform(move |_| Command::StartTask(id))}>
                 { if is_current { more.task_set_up } else { PlayStrings::of(lang).make_current } }
             </button>
         </p>

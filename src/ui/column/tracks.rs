@@ -7,18 +7,18 @@ use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::stories::{is_offered_in, is_withheld, running_demonstration, story_params};
 use crate::ui::site::map;
 use yew::prelude::*;
 
-/// A button for each, which begins a run of it; nothing for a lesson that is all one.
-pub fn tracks_row(lang: Lang, run: &dyn Session, on: &Callback<Act>) -> Html {
-    tracks_row_in(None, lang, run, on)
-}
-
-/// The same, without those that a course withholds.
-pub(in crate::ui) fn tracks_row_in(course: Option<&Part>, lang: Lang, run: &dyn Session, on: &Callback<Act>) -> Html {
+/// A button for each story that the course does not withhold; nothing for a lesson with only one story.
+pub(in crate::ui) fn tracks_row_in(
+    course: Option<&Part>,
+    lang: Lang,
+    run: &dyn Session,
+    on: &Callback<Command>,
+) -> Html {
     let (lesson, all) = (run.about().id, tracks(run.about().id));
     let is_offered = |place: &usize| match (course, stories(lesson).get(*place)) {
         (Some(course), Some(story)) => !is_withheld(course, lesson, story.name),
@@ -42,8 +42,8 @@ pub fn running_track(run: &dyn Session) -> Option<&'static Track> {
     crate::ui::model::stories::running(chunks::opening(run.about().id)?, run.params())
 }
 
-/// The next track after the one that is running, of those that the course has, and the act that begins it.
-pub fn next_track(props: &Props) -> Option<(&'static Track, Act)> {
+/// The next track after the one that is running, of those that the course has, and the command that begins it.
+pub fn next_track(props: &Props) -> Option<(&'static Track, Command)> {
     let (all, specs) = (tracks(props.lesson), props.specs.0);
     let here = all.iter().position(|track| is_running(&props.params, specs, track))?;
     let is_taken = |place: &usize| match (&props.course, stories(props.lesson).get(*place)) {
@@ -83,19 +83,19 @@ fn is_running(params: &Params, specs: &[Param], track: &Track) -> bool {
     (track.params.iter()).all(|(key, value)| params.get(specs, key) == *value)
 }
 
-fn begin(lesson: &str, params: &Params, seed: u64, track: &Track) -> Act {
+fn begin(lesson: &str, params: &Params, seed: u64, track: &Track) -> Command {
     // A track is made of values that its lesson allows, which a test of every track holds.
     let params = chunks::opening(lesson)
         .and_then(|lesson| story_params(lesson, params, track))
         .unwrap_or_else(|| params.clone());
-    Act::Restart { params, seed }
+    Command::RestartWith { params, seed }
 }
 
-fn choice(lang: Lang, run: &dyn Session, track: &'static Track, on: &Callback<Act>) -> Html {
+fn choice(lang: Lang, run: &dyn Session, track: &'static Track, on: &Callback<Command>) -> Html {
     let running = is_running(run.params(), run.param_specs(), track);
-    let act = begin(run.about().id, run.params(), run.seed(), track);
+    let command = begin(run.about().id, run.params(), run.seed(), track);
     html! {
         <button type="button" class="btn" aria-pressed={running.to_string()} disabled={running}
-            onclick={on.reform(move |_: MouseEvent| act.clone())}>{ track.title.get(lang) }</button>
+            onclick={on.reform(move |_: MouseEvent| command.clone())}>{ track.title.get(lang) }</button>
     }
 }

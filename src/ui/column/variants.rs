@@ -7,7 +7,7 @@ use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::route::Page;
 use crate::ui::site::map::page_link;
 use std::rc::Rc;
@@ -28,7 +28,7 @@ pub struct Props {
     /// The parts of the lesson that the course includes, if it was opened from a course.
     pub course: Option<Rc<Part>>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The correct protocol and its broken variants; choosing one begins a new run.
@@ -74,7 +74,7 @@ fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
     let changed = props.params.with(props.specs.0, VARIANT, choice.value);
     let run = changed.ok().filter(|_| !running).map(|params| {
         let seed = props.seed;
-        let on_click = props.on.reform(move |_: MouseEvent| Act::Restart { params: params.clone(), seed });
+        let on_click = props.on.reform(move |_: MouseEvent| Command::RestartWith { params: params.clone(), seed });
         html! {
             <button type="button" class="btn" onclick={on_click}>{ strings.more().variant_run }</button>
         }

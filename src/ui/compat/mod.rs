@@ -1,6 +1,6 @@
 //! The released paths of `ui`. The page itself imports nothing from here.
 
-/// Declares each released module, with the items that it has.
+/// Declares each released module, with the items that it has. A named item takes the place of one that `*` brings in.
 macro_rules! modules {
     ($($name:ident { $($items:tt)* })*) => {$(
         #[doc = concat!("The page's `", stringify!($name), "`.")]
@@ -11,13 +11,19 @@ macro_rules! modules {
     )*};
 }
 
+pub mod act;
+#[cfg(target_arch = "wasm32")]
+mod adapters;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod ask;
+#[cfg(target_arch = "wasm32")]
+mod conversions;
 #[cfg(target_arch = "wasm32")]
 pub mod menus;
 
 pub use crate::homework::course;
 
 modules! {
-    act { model::act::* }
     route { model::route::* }
     said { model::sharer_note::* }
 }
@@ -38,7 +44,10 @@ modules! {
     hero { pages::hero::* }
     home { pages::home::* }
     icons { widgets::icons::* }
-    keys { lesson_page::keys::*, browser::focus::{leave_after_pointer, leave_list_after_pointer} }
+    keys {
+        lesson_page::keys::*, compat::adapters::listen,
+        browser::focus::{leave_after_pointer, leave_list_after_pointer},
+    }
     live { widgets::live_region::* }
     map { site::map::* }
     moment { browser::resume::* }
@@ -58,8 +67,8 @@ modules! {
     stored { lesson_page::replay_loader::* }
     texts { browser::texts::* }
     timeline { stage::timeline::* }
-    transport { stage::transport::* }
-    violation_card { stage::violation_card::* }
+    transport { compat::adapters::{play_button, transport} }
+    violation_card { stage::violation_card::*, compat::adapters::violation_card }
 }
 
 /// The panels round the stage.
@@ -69,30 +78,30 @@ pub mod panels {
 
     modules! {
         chart { inspector::chart::* }
-        checks { inspector::checks::* }
+        checks { compat::adapters::checks_panel }
         code { inspector::code::* }
         events { inspector::events::* }
-        history { inspector::history::* }
+        history { inspector::history::*, compat::adapters::history }
         inspector { inspector::{Describe, Inspector, Props, Queries}, compat::renamed::Telling }
         measure { lab::measure_panel::* }
         more { column::reading::* }
         plot { lab::plot::* }
-        predict { column::predict::* }
+        predict { column::predict::*, compat::adapters::prediction_card }
         prose { browser::prose::* }
         setup { column::setup::*, widgets::param_field::{Field, field} }
         spacetime { inspector::spacetime::* }
         state { inspector::state::* }
-        story { column::story::* }
+        story { column::story::*, compat::adapters::After }
         story_column {
             column::{BUILD_TAB, MEASURE_TAB, SETUP_TAB, STORY_TAB, TASKS_TAB, VARIANTS_TAB},
             column::{Progress, Props, StoryColumn, parts},
         }
         tabs { widgets::tabs::* }
         tasks { column::tasks::*, site::progress::{keep, keep_solved, light, solved_before} }
-        tracks { column::tracks::*, site::map::FURTHER }
-        variants { column::variants::* }
+        tracks { column::tracks::*, compat::adapters::{next_track, tracks_row}, site::map::FURTHER }
+        variants { column::variants::*, compat::adapters::{VariantsProps as Props, variants_panel} }
         waterfall { inspector::waterfall::* }
-        why { inspector::why::* }
+        why { inspector::why::*, compat::adapters::why_card }
     }
 }
 
@@ -106,6 +115,7 @@ pub mod later {
 /// The former name of [`violation_card`](mod@crate::ui::violation_card).
 #[cfg(target_arch = "wasm32")]
 #[doc(hidden)]
+#[allow(deprecated)]
 pub mod climax {
     use crate::i18n::{self, Lang};
     use crate::strings::Strings;
@@ -119,7 +129,6 @@ pub mod climax {
 
     /// The former name of [`violation_card`].
     #[deprecated(note = "use `ui::violation_card::violation_card`")]
-    #[allow(deprecated)]
     pub fn climax_card(strings: &i18n::Strings, climax: &Violation, on: &Callback<Act>) -> Html {
         let lang = Lang::ALL.into_iter().find(|lang| lang.strings().why == strings.why);
         violation_card(Strings::of(lang.unwrap_or_default()), climax, on)

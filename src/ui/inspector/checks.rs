@@ -5,12 +5,12 @@ use crate::i18n::{Lang, fill};
 use crate::session::PropertyView;
 use crate::strings::Strings;
 use crate::strings::values;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 /// Every property and its status, violated ones first.
-pub fn checks_panel(lang: Lang, properties: &[PropertyView], on: &Callback<Act>) -> Html {
+pub fn checks_panel(lang: Lang, properties: &[PropertyView], on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let is_violated = |property: &&PropertyView| matches!(property.verdict, Verdict::Violated(..));
     let (violated, others): (Vec<_>, Vec<_>) = properties.iter().partition(is_violated);
@@ -38,7 +38,7 @@ fn is_waiting(property: &PropertyView) -> bool {
     property.kind == Kind::Eventually && property.verdict == Verdict::Pending
 }
 
-fn check(lang: Lang, property: &PropertyView, on: &Callback<Act>) -> Html {
+fn check(lang: Lang, property: &PropertyView, on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let (class, sign, word) = light(strings, property);
     let (kind, kind_note) = values::property_kind(strings.more(), property.kind);
@@ -77,10 +77,10 @@ fn light(strings: &Strings, property: &PropertyView) -> (&'static str, Sign, &'s
 
 /// The button that jumps to the moment of the observation. A mark's step is the number of completed steps, so it is
 /// also the seek target.
-fn moment(strings: &Strings, mark: Mark, on: &Callback<Act>) -> Html {
+fn moment(strings: &Strings, mark: Mark, on: &Callback<Command>) -> Html {
     let words = fill(strings.more().check_at, &[&mark.at.to_string(), &mark.step.to_string()]);
     html! {
         <button type="button" class="btn btn--link"
-            onclick={on.reform(move |_| Act::Seek(mark.step))}>{ words }</button>
+            onclick={on.reform(move |_| Command::SeekStep(mark.step))}>{ words }</button>
     }
 }

@@ -7,7 +7,8 @@ use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
 use crate::strings::values;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::{Act, EventQuery};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::EventQuery;
 use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -31,7 +32,7 @@ pub struct Props {
     /// The causes that are lit.
     pub why: Rc<[EventRow]>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// Which rows the reader wants.
@@ -138,13 +139,13 @@ fn one_row(strings: &Strings, props: &Props, row: &EventRow) -> Html {
         <tr key={id.0} class={classes!(event_class(row), lit.then_some("event--lit"))}>
             <td>
                 <button type="button" class="btn btn--link" title={fill(strings.more().go_there, &[&at])}
-                    onclick={props.on.reform(move |_| Act::Seek(step))}>{ at }</button>
+                    onclick={props.on.reform(move |_| Command::SeekStep(step))}>{ at }</button>
             </td>
             <td>{ &row.words }</td>
             <td>
                 <button type="button" class="btn btn--quiet btn--icon btn--small"
                     aria-label={fill(strings.more().why_of, &[&row.words])} title={strings.actions().why}
-                    onclick={props.on.reform(move |_| Act::Why(id))}>
+                    onclick={props.on.reform(move |_| Command::ShowCauses(id))}>
                     { icon(Sign::Why) }
                 </button>
             </td>

@@ -5,7 +5,7 @@ use crate::i18n::{Lang, fill};
 use crate::session::{FaultSpan, Operation, Outcome};
 use crate::sim::Micros;
 use crate::strings::{DiagramStrings, Strings};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::stage::px;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub fn history(
     lang: Lang,
     (operations, faults): &(Vec<Operation>, Vec<FaultSpan>),
     now: Micros,
-    on: &Callback<Act>,
+    on: &Callback<Command>,
 ) -> Html {
     let Some(first) = operations.first() else {
         return html! {};
@@ -77,7 +77,7 @@ struct View<'a> {
     from: Micros,
     until: Micros,
     height: f64,
-    on: &'a Callback<Act>,
+    on: &'a Callback<Command>,
 }
 
 impl View<'_> {
@@ -99,7 +99,7 @@ impl View<'_> {
         html! {
             <rect key={operation.invoked.record.0} {class} x={px(x)} y={px(y + 4.0)} rx="3"
                 width={px((until - x).max(3.0))} height={px(LANE - 8.0)}
-                onclick={self.on.reform(move |_| Act::Why(id))} />
+                onclick={self.on.reform(move |_| Command::ShowCauses(id))} />
         }
     }
 
@@ -120,7 +120,7 @@ impl View<'_> {
     }
 }
 
-fn table(lang: Lang, operations: &[Operation], on: &Callback<Act>) -> Html {
+fn table(lang: Lang, operations: &[Operation], on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let row = |operation: &Operation| {
         let (step, at) = (operation.invoked.step + 1, operation.invoked.at.to_string());
@@ -134,12 +134,12 @@ fn table(lang: Lang, operations: &[Operation], on: &Callback<Act>) -> Html {
             <tr key={operation.invoked.record.0}>
                 <td>
                     <button type="button" class="btn btn--link" title={fill(strings.more().go_there, &[&at])}
-                        onclick={on.reform(move |_| Act::Seek(step))}>{ &at }</button>
+                        onclick={on.reform(move |_| Command::SeekStep(step))}>{ &at }</button>
                 </td>
                 <td>{ &operation.name }</td>
                 <td>
                     <button type="button" class="btn btn--link"
-                        onclick={on.reform(move |_| Act::Why(id))}>{ &operation.request }</button>
+                        onclick={on.reform(move |_| Command::ShowCauses(id))}>{ &operation.request }</button>
                 </td>
                 <td>
                     { outcome }

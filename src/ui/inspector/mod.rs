@@ -22,7 +22,8 @@ use crate::session::{
 };
 use crate::sim::{Micros, NodeId};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::{Act, EventQuery, Window};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{EventQuery, Window};
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use state::StatePanel;
 use std::rc::Rc;
@@ -92,7 +93,7 @@ pub struct Props {
     /// The queries for the open tab.
     pub queries: Queries,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The place of the tab with the measurements.
@@ -128,7 +129,7 @@ pub fn Inspector(props: &Props) -> Html {
         let (selected, on) = (selected.setter(), props.on.clone());
         Callback::from(move |index| {
             selected.set(index);
-            on.emit(Act::MoreWords);
+            on.emit(Command::LoadAllProse);
         })
     };
     let content = match open {

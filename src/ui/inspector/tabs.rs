@@ -10,7 +10,7 @@ use super::waterfall::WaterfallPanel;
 use crate::i18n::Lang;
 use crate::strings::MoreStrings;
 use crate::ui::lab::{Lab, Panel};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the first.
@@ -50,7 +50,7 @@ fn search(lang: Lang, props: &Props, searching: &UseStateHandle<bool>) -> Html {
     if **searching {
         return html! {
             <Lab key={props.run} panel={Panel::Search} lesson={props.lesson} {lang} ask={&props.queries.link}
-                say={props.on.reform(Act::Adopt)} />
+                say={props.on.reform(Command::OpenAsBranch)} />
         };
     }
     let open = {

@@ -7,7 +7,8 @@ use crate::scene::{Axis, Span, SpanId, SpanRow, span_rows};
 use crate::sim::Micros;
 use crate::strings::{DiagramStrings, Strings};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::{Act, Window};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::Window;
 use crate::ui::stage::px;
 use wasm_bindgen::JsCast;
 use web_sys::SvgElement;
@@ -38,7 +39,7 @@ pub struct Props {
     /// Gives the spans of a window.
     pub query: Callback<Window, Vec<Span>>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The spans of the time up to now.
@@ -139,7 +140,7 @@ struct View<'a> {
     rows: &'a [SpanRow],
     /// The row that the Tab key reaches, when it is not the first.
     at: Option<SpanId>,
-    on: &'a Callback<Act>,
+    on: &'a Callback<Command>,
     set: Callback<SpanId>,
 }
 
@@ -160,7 +161,7 @@ impl View<'_> {
         html! {
             <g key={id.0} id={format!("span-{}", id.0)} {class} role="button"
                 tabindex={if is_reached { "0" } else { "-1" }} aria-label={self.words(span)}
-                onclick={self.on.reform(move |_| Act::SeekTime(start))} onfocus={focus}
+                onclick={self.on.reform(move |_| Command::SeekTime(start))} onfocus={focus}
                 onkeydown={self.on_key(place, start)}>
                 <rect class="span-row__ground" x="0" y={px(top)} width={px(WIDTH)} height={px(ROW)}>
                     <title>{ self.words(span) }</title>
@@ -205,7 +206,7 @@ impl View<'_> {
             event.stop_propagation();
             match wanted.and_then(|place| ids.get(place)) {
                 Some(id) => focus_row(*id),
-                None => on.emit(Act::SeekTime(start)),
+                None => on.emit(Command::SeekTime(start)),
             }
         })
     }
@@ -223,7 +224,7 @@ impl View<'_> {
                 <tr key={span.id.0}>
                     <td>
                         <button type="button" class="btn btn--link" title={fill(page.more().go_there, &[&at])}
-                            onclick={self.on.reform(move |_| Act::SeekTime(start))}>{ &at }</button>
+                            onclick={self.on.reform(move |_| Command::SeekTime(start))}>{ &at }</button>
                     </td>
                     <td ~style={indent}>{ format!("{} {}", span.name, span.words) }</td>
                     <td>{ took(self.strings, span) }</td>

@@ -3,26 +3,25 @@
 use crate::i18n::{Lang, fill};
 use crate::session::EventRow;
 use crate::strings::{PlayStrings, Strings};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::session::Consequence;
 use yew::prelude::*;
 
-/// The chain of causes of one event: `rows` in order, ending with the event itself. Each seeks to
-/// its moment.
-pub fn why_card(strings: &Strings, rows: &[EventRow], on: &Callback<Act>) -> Html {
-    reasons_card(strings.lang(), &[], rows, on)
-}
-
 /// Why an event happened: a few `reasons`, and folded below them the whole chain of `rows`, which ends with the event
 /// itself. Each seeks to its moment.
-pub(super) fn reasons_card(lang: Lang, reasons: &[Consequence], rows: &[EventRow], on: &Callback<Act>) -> Html {
+pub(in crate::ui) fn reasons_card(
+    lang: Lang,
+    reasons: &[Consequence],
+    rows: &[EventRow],
+    on: &Callback<Command>,
+) -> Html {
     let strings = Strings::of(lang);
     let reason = |told: &Consequence| {
         let at = told.at;
         html! {
             <li>
-                <button type="button" class="btn btn--link" onclick={on.reform(move |_| Act::SeekTime(at))}>{ &told.sentence }</button>
+                <button type="button" class="btn btn--link" onclick={on.reform(move |_| Command::SeekTime(at))}>{ &told.sentence }</button>
                 <span class="why__at">{ at.to_string() }</span>
             </li>
         }
@@ -35,7 +34,7 @@ pub(super) fn reasons_card(lang: Lang, reasons: &[Consequence], rows: &[EventRow
         Some(html! {
             <li key={row.id.0} class={event_class(row)}>
                 <button type="button" class="btn btn--link"
-                    onclick={on.reform(move |_| Act::Seek(step))}>
+                    onclick={on.reform(move |_| Command::SeekStep(step))}>
                     { &row.words }
                     if same.len() > 1 {
                         { fill(strings.more().why_times, &[&same.len().to_string()]) }
@@ -51,7 +50,7 @@ pub(super) fn reasons_card(lang: Lang, reasons: &[Consequence], rows: &[EventRow
                 <h2 id="why-title">{ strings.more().why_title }</h2>
                 <button type="button" class="btn btn--quiet btn--icon btn--small"
                     aria-label={strings.more().why_close} title={strings.more().why_close}
-                    onclick={on.reform(|_| Act::WhyNot)}>
+                    onclick={on.reform(|_| Command::HideCauses)}>
                     { icon(Sign::Close) }
                 </button>
             </header>

@@ -7,10 +7,9 @@ use crate::sim::{Input, NodeId};
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::column::conditions::ConditionsQuery;
 use crate::ui::inspector::Queries;
-use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::player::{Ask, Command};
+use crate::ui::model::command::Command;
 use crate::ui::model::run::RunCell;
+use crate::ui::model::thing::Thing;
 use crate::ui::stage::timeline::LanesQuery;
 use kit::session::Playable;
 use std::cell::OnceCell;
@@ -25,9 +24,6 @@ const COMPRESSIBLE_LANES_MIN: usize = 6;
 pub struct Callbacks {
     pub message: Callback<Msg>,
     pub command: Callback<Command>,
-    pub act: Callback<Act>,
-    pub play: Callback<PlayAct>,
-    pub ask: Callback<Ask>,
     pub inject: Callback<Vec<Input>>,
     pub press: Callback<Thing>,
     pub hover: Callback<Option<Thing>>,
@@ -40,20 +36,16 @@ pub struct Callbacks {
 impl Callbacks {
     pub fn new(message: &Callback<Msg>) -> Self {
         let command = message.reform(Msg::Command);
-        let act = command.reform(Command::Act);
         Self {
             message: message.clone(),
-            play: command.reform(Command::Play),
-            ask: command.reform(Command::Ask),
-            inject: act.reform(Act::Inject),
-            press: act.reform(Act::Menu),
+            inject: command.reform(Command::Inject),
+            press: command.reform(Command::PressOnStage),
             hover: message.reform(Msg::HoverThing),
-            choose_side: command.reform(Command::ChooseSide),
-            close: act.reform(|()| Act::CloseMenus),
-            share: act.reform(|()| Act::Share),
-            toggle_presenter: act.reform(|()| Act::Presenter),
+            choose_side: command.reform(Command::SetPartitionSide),
+            close: command.reform(|()| Command::CloseOverlay),
+            share: command.reform(|()| Command::Share),
+            toggle_presenter: command.reform(|()| Command::TogglePresenter),
             command,
-            act,
         }
     }
 

@@ -14,10 +14,11 @@ use crate::ui::browser::deferred::is_beginning;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::browser::{enrolment, texts};
-use crate::ui::model::act::{Act, Thing};
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::hides_stage;
-use crate::ui::model::player::{Command, Platform, RunId, RunPlayer};
+use crate::ui::model::player::{Platform, RunId, RunPlayer};
 use crate::ui::model::prose::Prose;
+use crate::ui::model::thing::Thing;
 use crate::ui::stage::Painter;
 use kit::board::Staging;
 use std::cell::OnceCell;
@@ -171,8 +172,8 @@ impl Driver {
     }
 
     /// Sends a command to the player. Calling the player directly would duplicate its code in the caller's chunk.
-    pub fn command(&mut self, player: &mut RunPlayer, act: Act) {
-        self.update(player, Msg::Command(Command::Act(act)));
+    pub fn command(&mut self, player: &mut RunPlayer, command: Command) {
+        self.update(player, Msg::Command(command));
     }
 
     /// Updates the prose, key listener, animation and stage to match the player, and performs the player's effects.
@@ -188,7 +189,7 @@ impl Driver {
         if !self.prefs.settings.keys || hides_stage(player.modes().tab()) {
             self.keys = None;
         } else if self.keys.is_none() {
-            self.keys = keys::listen_with_tools(self.on.act.clone(), self.on.play.clone());
+            self.keys = keys::listen(self.on.command.clone());
         }
         if player.clock().is_running() {
             self.frames.start();

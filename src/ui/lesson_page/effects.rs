@@ -8,9 +8,9 @@ use crate::ui::browser::animation::is_phone;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::{come_to, find, focus_on, is_on_page, leave_focus};
 use crate::ui::browser::{site_url, storage, texts};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
+use crate::ui::model::player::RunPlayer;
 use crate::ui::model::player::outbox::{Effect, Focus};
-use crate::ui::model::player::{Command, RunPlayer};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -147,7 +147,7 @@ fn fetch_remaining_prose(lesson: &'static str, lang: Lang, on: &Callbacks) {
     spawn_local(async move {
         send.emit(match texts::fetch(lesson, lang, true).await {
             Some(prose) => Msg::Prose(lesson, lang, Some(prose)),
-            None => Msg::Command(Command::Act(Act::Warn(Strings::of(lang).actions().more_words_missing))),
+            None => Msg::Command(Command::Warn(Strings::of(lang).actions().more_words_missing)),
         });
     });
 }

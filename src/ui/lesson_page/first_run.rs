@@ -8,9 +8,10 @@ use crate::session::LinkError;
 use crate::ui::browser::chunks::opening as loaded_lesson;
 use crate::ui::browser::site_url::asked as address;
 use crate::ui::browser::{enrolment, resume};
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Arrival, Modes, READING_TAB};
+use crate::ui::model::player::LessonModel;
 use crate::ui::model::player::arrival::{names_only_lesson, new_run};
-use crate::ui::model::player::{Ask, Command, LessonModel};
 use crate::ui::model::route::{CARD, LessonRoute, asked as query_value, asks_playground};
 use crate::ui::model::run::{RunCell, cell};
 
@@ -88,6 +89,6 @@ fn with_saved_task(route: &LessonRoute, entry: Option<&str>) -> LessonRoute {
 pub fn arrive(model: &mut LessonModel, route: &LessonRoute, entry: Option<&str>) {
     model.arrive(&with_saved_task(route, entry), &address(), resume::is_kept());
     if entry.and_then(resume::read_at).is_some() {
-        model.command(Command::Ask(Ask::Tab(READING_TAB)));
+        model.command(Command::ShowTab(READING_TAB));
     }
 }

@@ -4,8 +4,7 @@
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::keyboard::is_typing;
 use crate::ui::browser::keyboard::key_name;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::stage_tool::StageTool;
 use gloo_events::EventListener;
 use gloo_events::EventListenerOptions;
@@ -19,13 +18,8 @@ pub struct Listener {
     _pointer: EventListener,
 }
 
-/// Starts listening for the page's keyboard shortcuts and emits their actions.
-pub fn listen(on_key: Callback<Act>) -> Option<Listener> {
-    listen_with_tools(on_key, Callback::noop())
-}
-
-/// Like [`listen`], but also emits the shortcuts for the tray, *Undo* and the stage's tools to `on_play`.
-pub(in crate::ui) fn listen_with_tools(on_key: Callback<Act>, on_play: Callback<PlayAct>) -> Option<Listener> {
+/// Starts listening for the page's keyboard shortcuts and emits their commands.
+pub fn listen(on_key: Callback<Command>) -> Option<Listener> {
     let window = web_sys::window()?;
     let pointer =
         EventListener::new_with_options(&window, "pointerdown", EventListenerOptions::run_in_capture_phase(), |_| {
@@ -43,43 +37,34 @@ pub(in crate::ui) fn listen_with_tools(on_key: Callback<Act>, on_play: Callback<
             return;
         }
         let key = key_name(event);
-        if let Some(act) = act_for_key(&key) {
+        if let Some(command) = command_for_key(&key) {
             event.prevent_default();
-            on_key.emit(act);
-        } else if let Some(act) = play_act_for_key(&key) {
-            event.prevent_default();
-            on_play.emit(act);
+            on_key.emit(command);
         }
     });
     Some(Listener { _keys: listener, _pointer: pointer })
 }
 
-fn act_for_key(key: &str) -> Option<Act> {
+fn command_for_key(key: &str) -> Option<Command> {
     Some(match key {
-        " " => Act::Onward,
-        "PageDown" => Act::Continue,
-        "PageUp" => Act::StoryBack,
-        "ArrowLeft" => Act::StepBack,
-        "ArrowRight" => Act::Step,
-        "." => Act::NextInteresting,
-        "p" => Act::Presenter,
-        "i" => Act::Inside,
-        "q" => Act::Code,
-        "m" => Act::Quiz,
+        " " => Command::ContinueOrTogglePlay,
+        "PageDown" => Command::Continue,
+        "PageUp" => Command::Back,
+        "ArrowLeft" => Command::StepBack,
+        "ArrowRight" => Command::Step,
+        "." => Command::GoToNextEvent,
+        "p" => Command::TogglePresenter,
+        "i" => Command::ToggleInspector,
+        "q" => Command::ShowQrCode,
+        "m" => Command::OpenQuiz,
+        "t" => Command::ToggleTray,
+        "u" => Command::Undo,
         key => match *key.as_bytes() {
-            [letter @ b'a'..=b'f'] => Act::Answer((letter - b'a').into()),
-            [number @ b'1'..=b'6'] => Act::Answer((number - b'1').into()),
-            _ => return None,
+            [letter @ b'a'..=b'f'] => Command::Answer((letter - b'a').into()),
+            [number @ b'1'..=b'6'] => Command::Answer((number - b'1').into()),
+            _ => Command::ToggleTool(StageTool::ALL.into_iter().find(|(_, shortcut)| *shortcut == key)?.0),
         },
     })
-}
-
-fn play_act_for_key(key: &str) -> Option<PlayAct> {
-    match key {
-        "t" => Some(PlayAct::Tray),
-        "u" => Some(PlayAct::Undo),
-        _ => StageTool::ALL.into_iter().find(|(_, shortcut)| *shortcut == key).map(|(tool, _)| PlayAct::Tool(tool)),
-    }
 }
 
 /// Whether the focused control handles this key itself.

@@ -18,7 +18,12 @@ pub(super) mod tools_chunk;
 pub(super) mod views;
 
 pub use super::browser::focus::{bring, come_to};
-pub use super::model::player::Ask;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use super::compat::ask::Ask;
+// Not a released item: the tests that mount a component need its name.
+#[doc(hidden)]
+pub use super::model::command::Command;
 pub use super::model::run::{OpenedRun, RunCell, cell};
 pub use driver::Msg;
 pub use first_run::autoplays;
@@ -28,8 +33,7 @@ pub use tools_chunk::{TOOLS, Tools};
 
 use super::browser::chunks::{self, Chunk};
 use super::browser::{resume, site_url};
-use super::model::act::Act;
-use super::model::player::{Command, LessonModel};
+use super::model::player::LessonModel;
 use super::model::route::LessonRoute;
 use crate::session::LinkError;
 use actions_chunk::ACTIONS_SLOT;
@@ -79,7 +83,7 @@ impl Component for LessonPage {
             page.driver.callbacks().fetch(Chunk::Actions);
         }
         if resume::was_presented(page.history.id()) && !model.player().panels().is_presenting() {
-            page.queue.push(Command::Act(Act::Presenter));
+            page.queue.push(Command::TogglePresenter);
         }
         page.driver.sync(model.player_mut());
         page.run_queue();

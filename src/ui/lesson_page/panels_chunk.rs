@@ -1,6 +1,6 @@
 //! The chunk `panels`: the inspector's tabs, and the text column's tabs other than *Story* and *Play*.
 //!
-//! A panel takes plain data and emits [`Act`](crate::ui::model::act::Act)s. It uses queries for data that it needs only
+//! A panel takes plain data and emits commands. It uses queries for data that it needs only
 //! while open (event rows, a window of the space-time diagram), so closed panels cost nothing during playback.
 
 use crate::ui::browser::sheet::DEFERRED_STYLE;

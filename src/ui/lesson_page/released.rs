@@ -1,7 +1,7 @@
 //! Types that are kept only because removing them would break the public API.
 
-use crate::ui::model::act::Thing;
 use crate::ui::model::prose::Prose;
+use crate::ui::model::thing::Thing;
 use crate::ui::site::share::Shared;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::keyboard::{is_typing, key_name};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -12,8 +12,8 @@ use yew::prelude::*;
 /// The properties of [`Remote`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Receives the navigation commands, and `Act::Pause` when the screen is blanked.
-    pub on: Callback<Act>,
+    /// Receives the navigation commands, and `Command::Pause` when the screen is blanked.
+    pub on: Callback<Command>,
 }
 
 /// Handles the remote's keys. While the screen is blank, the next key or click only restores the page.
@@ -35,12 +35,12 @@ pub fn Remote(props: &Props) -> Html {
                     }
                     set.set(!is_blank);
                     if !is_blank {
-                        on.emit(Act::Pause);
+                        on.emit(Command::Pause);
                     }
-                } else if let Some(act) = event.dyn_ref().and_then(navigation) {
+                } else if let Some(command) = event.dyn_ref().and_then(navigation) {
                     event.prevent_default();
                     event.stop_immediate_propagation();
-                    on.emit(act);
+                    on.emit(command);
                 }
             }))
         };
@@ -56,7 +56,7 @@ pub fn Remote(props: &Props) -> Html {
 
 /// Maps a navigation key to its command. A control focused by keyboard handles the arrow keys itself. One focused by
 /// a click does not (except a menu), because otherwise the remote would stop working after the click.
-fn navigation(event: &KeyboardEvent) -> Option<Act> {
+fn navigation(event: &KeyboardEvent) -> Option<Command> {
     let target = event.target_dyn_into::<Element>();
     let is_within = |selector| target.as_ref().is_some_and(|it| matches!(it.closest(selector), Ok(Some(_))));
     let control_needs_arrows = is_within(if BY_POINTER.get() {
@@ -66,12 +66,12 @@ fn navigation(event: &KeyboardEvent) -> Option<Act> {
     });
     match &*event.key() {
         _ if event.shift_key() || is_typing(event) => None,
-        "PageDown" | "PageUp" if is_within(".menu") => Some(Act::CloseMenus),
-        "PageDown" => Some(Act::Continue),
-        "PageUp" => Some(Act::StoryBack),
+        "PageDown" | "PageUp" if is_within(".menu") => Some(Command::CloseOverlay),
+        "PageDown" => Some(Command::Continue),
+        "PageUp" => Some(Command::Back),
         _ if control_needs_arrows => None,
-        "ArrowRight" | "ArrowDown" => Some(Act::Continue),
-        "ArrowLeft" | "ArrowUp" => Some(Act::StoryBack),
+        "ArrowRight" | "ArrowDown" => Some(Command::Continue),
+        "ArrowLeft" | "ArrowUp" => Some(Command::Back),
         _ => None,
     }
 }

@@ -3,17 +3,16 @@
 // Native tests leave out what only the views use. The lints for wasm find code that nothing uses.
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 
-pub mod act;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod cards;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod command;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod design;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod documents;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod focus;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub mod free_play_act;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod key_name;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -42,6 +41,7 @@ pub(crate) mod practice;
 pub(crate) mod program_draft;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod prose;
+pub mod queries;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod reading;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -66,6 +66,7 @@ pub(crate) mod task_text;
 pub(crate) mod teach;
 #[cfg(all(test, not(feature = "split")))]
 mod tests;
+pub mod thing;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod walk;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -1,6 +1,6 @@
 //! What *Continue* does, and what the keys do that play, go on or go back.
 
-use super::act::Act;
+use super::command::Command;
 use super::modes::Mode;
 
 /// The question of this moment.
@@ -77,37 +77,32 @@ pub enum Next {
 }
 
 impl Situation {
-    /// What an act does here. `None` for an act that does the same everywhere.
-    pub fn decide(&self, act: &Act) -> Option<Next> {
+    /// What a command does here. `None` for one that does the same everywhere.
+    pub fn decide(&self, command: &Command) -> Option<Next> {
+        use Command::{Back, Continue, ContinueOrTogglePlay, Resume, TogglePlay};
         let is_asked_aloud = self.is_presenting && self.question == Question::Open;
-        Some(match act {
-            Act::Continue | Act::Onward if self.slide == Some(Slide::Closing) => Next::Stay,
-            Act::StoryBack if self.slide == Some(Slide::Opening) => Next::StoryBefore,
-            Act::Continue | Act::Onward | Act::StoryBack if self.slide.is_some() => Next::LeaveSlide,
-            Act::Continue | Act::GoOn | Act::Onward | Act::StoryBack if self.is_replay_without => {
-                Next::EndReplayWithout
-            }
-            Act::Continue if self.is_animated => Next::FinishAnimation,
-            Act::Continue | Act::StoryBack
-                if self.has_note && self.is_presenting && self.question == Question::None =>
-            {
+        Some(match command {
+            Continue | ContinueOrTogglePlay if self.slide == Some(Slide::Closing) => Next::Stay,
+            Back if self.slide == Some(Slide::Opening) => Next::StoryBefore,
+            Continue | ContinueOrTogglePlay | Back if self.slide.is_some() => Next::LeaveSlide,
+            Continue | Resume | ContinueOrTogglePlay | Back if self.is_replay_without => Next::EndReplayWithout,
+            Continue if self.is_animated => Next::FinishAnimation,
+            Continue | Back if self.has_note && self.is_presenting && self.question == Question::None => {
                 Next::ReplayShared
             }
-            Act::Continue if self.is_playground => Next::PlaygroundOnward,
-            Act::StoryBack if self.is_playground => Next::PlaygroundBack,
-            Act::Continue | Act::Onward if self.is_presenting && self.is_at_summary => Next::AfterSummary,
+            Continue if self.is_playground => Next::PlaygroundOnward,
+            Back if self.is_playground => Next::PlaygroundBack,
+            Continue | ContinueOrTogglePlay if self.is_presenting && self.is_at_summary => Next::AfterSummary,
             // The story does nothing in the learner's run. A clicker leads back to the story's own.
-            Act::Continue | Act::StoryBack if self.is_learners() && self.question == Question::None => {
-                Next::BackToStory
-            }
+            Continue | Back if self.is_learners() && self.question == Question::None => Next::BackToStory,
             // With a clicker alone, a question to the audience is answered, and then left behind.
-            Act::Continue | Act::Onward if is_asked_aloud => Next::RevealAnswer,
-            Act::Continue => self.next_in_story(),
-            Act::StoryBack => Next::CardBefore,
-            Act::Onward if self.learner_controls_playback() || self.is_clock_running => self.toggle(),
-            Act::GoOn | Act::Onward if self.learner_controls_playback() || !self.has_more => Next::Play,
-            Act::GoOn | Act::Onward => self.next_in_story(),
-            Act::TogglePlay => self.toggle(),
+            Continue | ContinueOrTogglePlay if is_asked_aloud => Next::RevealAnswer,
+            Continue => self.next_in_story(),
+            Back => Next::CardBefore,
+            ContinueOrTogglePlay if self.learner_controls_playback() || self.is_clock_running => self.toggle(),
+            Resume | ContinueOrTogglePlay if self.learner_controls_playback() || !self.has_more => Next::Play,
+            Resume | ContinueOrTogglePlay => self.next_in_story(),
+            TogglePlay => self.toggle(),
             _ => return None,
         })
     }
@@ -153,8 +148,8 @@ mod tests {
     /// Checks Continue, the space key, Play and Back.
     #[track_caller]
     fn check(situation: Situation, expect: [Next; 4]) {
-        let acts = [Act::Continue, Act::Onward, Act::TogglePlay, Act::StoryBack];
-        assert_eq!(acts.map(|act| situation.decide(&act)), expect.map(Some));
+        let commands = [Command::Continue, Command::ContinueOrTogglePlay, Command::TogglePlay, Command::Back];
+        assert_eq!(commands.map(|command| situation.decide(&command)), expect.map(Some));
     }
 
     #[test]
@@ -166,7 +161,7 @@ mod tests {
             [FinishAnimation, Pause, Pause, CardBefore],
         );
         check(Situation { is_started_by_run_button: true, ..story() }, [Drive, PlayByHand, PlayByHand, CardBefore]);
-        assert_eq!(story().decide(&Act::Step), None);
+        assert_eq!(story().decide(&Command::Step), None);
     }
 
     #[test]
@@ -210,6 +205,6 @@ mod tests {
         check(own, [BackToStory, Play, Play, BackToStory]);
         check(Situation { question: Question::Open, ..own }, [PassQuestion, Play, Play, CardBefore]);
         check(Situation { is_playground: true, ..own }, [PlaygroundOnward, Play, Play, PlaygroundBack]);
-        assert_eq!(own.decide(&Act::GoOn), Some(Play));
+        assert_eq!(own.decide(&Command::Resume), Some(Play));
     }
 }

@@ -1,6 +1,6 @@
 //! The tools: what a press on the stage does.
 
-use super::act::Thing;
+use super::thing::Thing;
 use crate::scene::{Scene, Vital};
 use crate::sim::{Input, MessageFault, Micros, NodeFault};
 

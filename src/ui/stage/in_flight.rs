@@ -6,8 +6,7 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::animation::is_phone;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::size::Watch;
-use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::player::Command;
+use crate::ui::model::command::Command;
 use kit::session::FlightRow;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -55,7 +54,7 @@ pub fn InFlight(props: &Props) -> Html {
     let on = props.on.clone();
     let onfocusin = move |_| {
         if is_on_page(".in-flight__row:focus-visible") {
-            on.emit(Command::Play(PlayAct::Wait));
+            on.emit(Command::PauseUntilAct);
         }
     };
     let face = if is_open {
@@ -107,7 +106,7 @@ fn row(row: &FlightRow, on: &Callback<Command>) -> Html {
     };
     let class =
         classes!("token", shape, format!("tint-{}", row.glyph.tint.0), row.is_answer.then_some("token--answer"));
-    let press = Command::PressRow(row.messages.clone(), format!("{} · {}", row.label, row.routes));
+    let press = Command::PressInFlightRow(row.messages.clone(), format!("{} · {}", row.label, row.routes));
     html! {
         <button type="button" class="in-flight__row" data-role="in-flight" onclick={on.reform(move |_| press.clone())}>
             <b {class}><span>{ &row.label }</span></b>{ " " }<span>{ &row.routes }</span>

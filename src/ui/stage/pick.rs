@@ -1,7 +1,7 @@
 //! How things on the stage are named in its markup.
 
-pub use crate::ui::model::act::Thing as Pick;
 pub use crate::ui::model::stage_tool::toggled;
+pub use crate::ui::model::thing::Thing as Pick;
 
 use crate::sim::{MessageId, NodeId};
 

@@ -3,7 +3,7 @@
 use crate::strings::PlayStrings;
 use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::stage_tool::StageTool;
 use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use crate::ui::widgets::roving::use_roving;
@@ -17,7 +17,7 @@ pub struct Props {
     /// Whether its use is explained.
     pub has_hint: bool,
     /// Called with the reader's choice.
-    pub on: Callback<PlayAct>,
+    pub on: Callback<Command>,
 }
 
 /// The tools for the four commonest faults. One stays in hand until it is pressed again.
@@ -30,7 +30,7 @@ pub fn ToolBar(props: &Props) -> Html {
         Some(html! {
             <button type="button" class="tool" data-tool={id} aria-pressed={(tool == props.tool).to_string()}
                 aria-keyshortcuts={key} title={format!("{hint} ({})", key.to_ascii_uppercase())}
-                onclick={props.on.reform(move |_: MouseEvent| PlayAct::Tool(tool))}>
+                onclick={props.on.reform(move |_: MouseEvent| Command::ToggleTool(tool))}>
                 { sign }<span>{ label }</span>
             </button>
         })

@@ -6,8 +6,7 @@ use crate::strings::{PlayStrings, Strings};
 use crate::ui::browser::animation::{SPEED_MILLI_MAX, slider_to_speed, speed_to_slider, speed_words};
 use crate::ui::browser::focus::{leave_after_pointer, leave_list_after_pointer};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -22,10 +21,10 @@ fn ended(strings: &Strings, status: &Status) -> Option<&'static str> {
 }
 
 /// The button that plays and pauses.
-pub fn play_button(strings: &Strings, status: &Status, playing: bool, on_act: &Callback<Act>) -> Html {
+pub fn play_button(strings: &Strings, status: &Status, playing: bool, on: &Callback<Command>) -> Html {
     let (sign, name) = if playing { (Sign::Pause, strings.pause) } else { (Sign::Play, strings.play) };
     let off = ended(strings, status).filter(|_| !playing);
-    let button = press(sign, (name, strings.key_space), (Act::TogglePlay, off), "transport__play", on_act);
+    let button = press(sign, (name, strings.key_space), (Command::TogglePlay, off), "transport__play", on);
     html! { <span onclick={leave_after_pointer}>{ button }</span> }
 }
 
@@ -38,40 +37,28 @@ pub(in crate::ui) struct Speeds {
     pub usual_milli: u32,
 }
 
-/// Steps, time, speed and new runs. Takes the current and the initial speed in thousandths of real time.
-pub fn transport(
-    strings: &Strings,
-    status: &Status,
-    (speed_milli, usual_milli): (u32, u32),
-    on_act: &Callback<Act>,
-) -> Html {
-    let speeds = Speeds { chosen_milli: (speed_milli != usual_milli).then_some(speed_milli), usual_milli };
-    let on_play = on_act.reform(move |_| Act::Speed(usual_milli));
-    html! { <>{ steps(strings.lang(), status, None, None, on_act) }{ paces(strings.lang(), speeds, on_act, &on_play) }{ transport_more(strings, speeds, on_act) }</> }
-}
-
 /// Steps and time. A `reason` why the clock stands takes the place of the step's number, and `skip` that of the third button.
 pub(in crate::ui) fn steps(
     lang: Lang,
     status: &Status,
     reason: Option<&'static str>,
     skip: Option<Html>,
-    on_act: &Callback<Act>,
+    on: &Callback<Command>,
 ) -> Html {
     let strings = Strings::of(lang);
     let ended = ended(strings, status);
     // Show the total only if there are steps ahead: the run keeps growing for as long as it is played.
     let where_words = if status.step < status.steps_known { strings.step_of } else { strings.actions().step_at };
     let button =
-        |sign, name: &'static str, hotkey: &'static str, act, off: Option<&'static str>, class: &'static str| {
-            press(sign, (name, hotkey), (act, off), class, on_act)
+        |sign, name: &'static str, hotkey: &'static str, command, off: Option<&'static str>, class: &'static str| {
+            press(sign, (name, hotkey), (command, off), class, on)
         };
     html! {
         <div class="transport" role="group" aria-label={strings.actions().transport} onclick={leave_after_pointer}>
             <div class="transport__buttons">
-                { button(Sign::StepBack, strings.actions().step_back, "←", Act::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
-                { button(Sign::Step, strings.actions().step, "→", Act::Step, ended, "btn--quiet") }
-                { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Act::NextInteresting, ended, "btn--quiet")) }
+                { button(Sign::StepBack, strings.actions().step_back, "←", Command::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
+                { button(Sign::Step, strings.actions().step, "→", Command::Step, ended, "btn--quiet") }
+                { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Command::GoToNextEvent, ended, "btn--quiet")) }
             </div>
             <p class="transport__clock">
                 <span data-role="now">{ status.now.to_string() }</span>
@@ -88,13 +75,13 @@ pub(in crate::ui) fn steps(
 }
 
 /// What the menu has of it: every speed, and new runs.
-pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on_act: &Callback<Act>) -> Html {
-    let button = |sign, name, act| press(sign, (name, ""), (act, None), "btn--quiet transport__named", on_act);
+pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on: &Callback<Command>) -> Html {
+    let button = |sign, name, command| press(sign, (name, ""), (command, None), "btn--quiet transport__named", on);
     html! {
         <div class="transport-more">
-            <div data-stays=""><Speed speed_milli={speeds.chosen_milli.unwrap_or(speeds.usual_milli)} {on_act} /></div>
-            { button(Sign::Restart, strings.actions().restart, Act::Rerun) }
-            { button(Sign::Seed, strings.actions().new_seed, Act::NewSeed) }
+            <div data-stays=""><Speed speed_milli={speeds.chosen_milli.unwrap_or(speeds.usual_milli)} {on} /></div>
+            { button(Sign::Restart, strings.actions().restart, Command::Restart) }
+            { button(Sign::Seed, strings.actions().new_seed, Command::RestartWithNewSeed) }
         </div>
     }
 }
@@ -104,12 +91,12 @@ pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on_act: &
 fn press(
     sign: Sign,
     (name, hotkey): (&'static str, &'static str),
-    (act, off): (Act, Option<&'static str>),
+    (command, off): (Command, Option<&'static str>),
     class: &'static str,
-    on_act: &Callback<Act>,
+    on: &Callback<Command>,
 ) -> Html {
-    let on_act = on_act.clone();
-    let press = move |_: MouseEvent| on_act.emit(act.clone());
+    let on = on.clone();
+    let press = move |_: MouseEvent| on.emit(command.clone());
     let title = match off {
         Some(why) if !why.is_empty() => why.to_owned(),
         _ if hotkey.is_empty() => name.to_owned(),
@@ -124,7 +111,7 @@ fn press(
 }
 
 /// Three speeds; the slider in the menu has every speed.
-pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on_act: &Callback<Act>, on_play: &Callback<PlayAct>) -> Html {
+pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on: &Callback<Command>) -> Html {
     let (strings, names) = (Strings::of(lang), PlayStrings::of(lang));
     let times = |factor: u32, most| Some((speeds.usual_milli * factor).min(most));
     let paces = [
@@ -132,17 +119,13 @@ pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on_act: &Callback<Act>, o
         (names.fast, times(8, SPEED_MILLI_MAX / 2)),
         (names.fastest, times(100, SPEED_MILLI_MAX)),
     ];
-    let (on_act, on_play) = (on_act.clone(), on_play.clone());
-    let choose = Callback::from(move |event: Event| {
+    let choose = on.reform(move |event: Event| {
         let field = event.target_dyn_into::<HtmlSelectElement>();
         if let Some(field) = &field {
             leave_list_after_pointer(field);
         }
         let place = field.map_or(0, |field| field.selected_index().max(0) as usize);
-        match paces.get(place).and_then(|(_, milli)| *milli) {
-            Some(milli) => on_act.emit(Act::Speed(milli)),
-            None => on_play.emit(PlayAct::ReadingSpeed),
-        }
+        paces.get(place).and_then(|(_, milli)| *milli).map_or(Command::UseReadingSpeed, Command::SetSpeed)
     });
     let is_one = paces.iter().any(|(_, milli)| *milli == speeds.chosen_milli);
     html! {
@@ -160,7 +143,7 @@ pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on_act: &Callback<Act>, o
 #[derive(Properties, PartialEq)]
 struct SpeedProps {
     speed_milli: u32,
-    on_act: Callback<Act>,
+    on: Callback<Command>,
 }
 
 /// The speed on a log scale.
@@ -169,9 +152,9 @@ fn Speed(props: &SpeedProps) -> Html {
     let strings = use_prefs().strings();
     let words = speed_words(props.speed_milli);
     let spoken = fill(strings.actions().speed_times, &[&words]);
-    let on_input = props.on_act.reform(|event: InputEvent| {
+    let on_input = props.on.reform(|event: InputEvent| {
         let place = event.target_dyn_into::<HtmlInputElement>().map_or(0.0, |field| field.value_as_number());
-        Act::Speed(slider_to_speed(place as u32))
+        Command::SetSpeed(slider_to_speed(place as u32))
     });
     html! {
         <label class="transport__speed" title={spoken.clone()}>

@@ -4,7 +4,7 @@ use crate::i18n::{Lang, Text, fill};
 use crate::session::PropertyView;
 use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::violation::{FailedProperty, headline};
 use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
@@ -51,20 +51,20 @@ impl From<FailedProperty> for Violation {
 }
 
 /// A card showing the property that has just broken and the reader's options.
-pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Act>) -> Html {
+pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Command>) -> Html {
     card(strings, violation, false, on)
 }
 
 /// The same for a violation that has solved a task.
-pub(in crate::ui) fn solved_card(lang: Lang, violation: &Violation, on: &Callback<Act>) -> Html {
+pub(in crate::ui) fn solved_card(lang: Lang, violation: &Violation, on: &Callback<Command>) -> Html {
     let name = fill(SOLVED.get(lang), &[&violation.name]).into();
     card(Strings::of(lang), &Violation { name, ..violation.clone() }, true, on)
 }
 
-fn card(strings: &Strings, violation: &Violation, is_solved: bool, on: &Callback<Act>) -> Html {
-    let button = |class: &'static str, words: &'static str, act: Act| {
+fn card(strings: &Strings, violation: &Violation, is_solved: bool, on: &Callback<Command>) -> Html {
+    let button = |class: &'static str, words: &'static str, command: Command| {
         html! {
-            <button type="button" {class} onclick={on.reform(move |_: MouseEvent| act.clone())}>{ words }</button>
+            <button type="button" {class} onclick={on.reform(move |_: MouseEvent| command.clone())}>{ words }</button>
         }
     };
     html! {
@@ -75,10 +75,10 @@ fn card(strings: &Strings, violation: &Violation, is_solved: bool, on: &Callback
                 <p>{ &violation.sentence }</p>
             </div>
             <p class="climax__acts">
-                { button("btn", strings.actions().why, Act::Why(violation.record)) }
-                { button("btn", strings.actions().violation_back, Act::SecondBack) }
-                { button("btn", strings.actions().violation_share, Act::Share) }
-                { button("btn btn--primary", strings.actions().violation_go_on, Act::GoOn) }
+                { button("btn", strings.actions().why, Command::ShowCauses(violation.record)) }
+                { button("btn", strings.actions().violation_back, Command::GoBackOneSecond) }
+                { button("btn", strings.actions().violation_share, Command::Share) }
+                { button("btn btn--primary", strings.actions().violation_go_on, Command::Resume) }
             </p>
         </section>
     }

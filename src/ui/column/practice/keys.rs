@@ -2,13 +2,13 @@
 
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::keyboard::{is_typing, key_name};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::practice::round::Press;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-pub fn listen(on_press: Callback<Press>, on_act: Callback<Act>) -> Option<EventListener> {
+pub fn listen(on_press: Callback<Press>, on_command: Callback<Command>) -> Option<EventListener> {
     let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|it| !is_typing(it) && !it.repeat()) else { return };
@@ -27,8 +27,8 @@ pub fn listen(on_press: Callback<Press>, on_act: Callback<Act>) -> Option<EventL
                 on_press.emit(Press::Forward)
             }
             b"PageUp" | b"ArrowLeft" => on_press.emit(Press::Back),
-            b"p" => on_act.emit(Act::Presenter),
-            b"q" => on_act.emit(Act::Code),
+            b"p" => on_command.emit(Command::TogglePresenter),
+            b"q" => on_command.emit(Command::ShowQrCode),
             _ => return,
         }
         event.prevent_default();

@@ -16,7 +16,7 @@ use crate::sim::NodeId;
 use crate::ui::browser::chunks::{PRACTICE_CHUNK, Slot, use_chunks};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::practice::picture::Picture;
 use crate::ui::model::route::{LessonRoute, READ};
 use crate::ui::site::shell::Shell;
@@ -48,7 +48,7 @@ pub(in crate::ui) static PRACTICE: PracticeParts = PracticeParts {
 pub struct Props {
     pub lesson: &'static str,
     pub course: Option<Rc<Part>>,
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
     /// The address of a quiz or of its answers, which is shown in place of the tab's round.
     #[prop_or_default]
     pub quiz: Option<LessonRoute>,

@@ -99,8 +99,8 @@ fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
 pub fn use_keys_and_focus(round: &Round, on_press: &Callback<Press>, tab: &super::Props) {
     let prefs = use_prefs();
     let moment = round.turn().map(|turn| turn.moment);
-    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_act, has_keys)| {
-        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_act.clone()));
+    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_command, has_keys)| {
+        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_command.clone()));
         move || drop(listener)
     });
     use_effect_with((moment, round.turn().is_some_and(|it| it.is_right.is_some())), |(_, is_answered)| {

@@ -7,7 +7,8 @@ use crate::session::EventRow;
 use crate::session::{Crossing, Cut, CutMove, SpaceTime, SpaceTimeArrow};
 use crate::sim::{Micros, NodeId, RecordId};
 use crate::strings::{DiagramStrings, Strings};
-use crate::ui::model::act::{Act, EventQuery};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::EventQuery;
 use crate::ui::stage::px;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -207,7 +208,7 @@ impl CutView<'_> {
     }
 
     /// The cut as a table, and the messages that it divides.
-    pub fn table(&self, on: &Callback<Act>) -> Html {
+    pub fn table(&self, on: &Callback<Command>) -> Html {
         let strings = self.strings();
         let row = |(id, name): (NodeId, &String)| {
             let last = self.last_words(id);
@@ -243,7 +244,7 @@ impl CutView<'_> {
     }
 
     /// The messages that cross the cut; the reader can ask for the causes of each.
-    fn messages(&self, on: &Callback<Act>) -> Html {
+    fn messages(&self, on: &Callback<Command>) -> Html {
         let strings = self.strings();
         let broken = self.crossing.broken.iter().map(|a| (a, strings.cut_breaks));
         let in_flight = self.crossing.in_flight.iter().map(|arrow| (arrow, strings.cut_crosses));
@@ -252,7 +253,7 @@ impl CutView<'_> {
             html! {
                 <li key={arrow.message.0}>
                     <button type="button" class="btn btn--link"
-                        onclick={on.reform(move |_| Act::Why(id))}>{ self.name(arrow) }</button>
+                        onclick={on.reform(move |_| Command::ShowCauses(id))}>{ self.name(arrow) }</button>
                     <span class="quiet">{ what }</span>
                 </li>
             }

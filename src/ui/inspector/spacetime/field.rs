@@ -7,7 +7,7 @@ use crate::i18n::fill;
 use crate::scene::Axis;
 use crate::session::{Crossing, EventKind, EventRow, News, SpaceTime, SpaceTimeArrow};
 use crate::sim::{Micros, NodeId, RecordId, sin_cos};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::stage::px;
 use yew::prelude::*;
 
@@ -108,7 +108,7 @@ pub struct Drawing<'a> {
     /// The events unique to this branch, when two are compared.
     pub news: Option<&'a News>,
     /// Called when something is clicked; `None` for a branch other than the current one.
-    pub on: Option<&'a Callback<Act>>,
+    pub on: Option<&'a Callback<Command>>,
 }
 
 impl Drawing<'_> {
@@ -117,7 +117,7 @@ impl Drawing<'_> {
     }
 
     fn ask(&self, id: RecordId) -> Option<Callback<MouseEvent>> {
-        Some(self.on?.reform(move |_| Act::Why(id)))
+        Some(self.on?.reform(move |_| Command::ShowCauses(id)))
     }
 
     /// Highlights the events unique to one branch and dims the rest.

@@ -4,7 +4,7 @@ use crate::i18n::{Lang, fill};
 use crate::session::EventRow;
 use crate::sim::{Micros, RecordId};
 use crate::strings::DiagramStrings;
-use crate::ui::model::act::EventQuery;
+use crate::ui::model::queries::EventQuery;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Timeout;
 use web_sys::HtmlInputElement;

@@ -21,7 +21,8 @@ use crate::session::{BranchInfo, Crossing, Cut, EventRow, News, Sieve, Sort, Spa
 use crate::sim::{Micros, NodeId, RecordId};
 use crate::strings::{DiagramStrings, MoreStrings};
 use crate::ui::browser::settings::{Prefs, Settings};
-use crate::ui::model::act::{Act, EventQuery, Window};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{EventQuery, Window};
 use crate::ui::stage::px;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -57,7 +58,7 @@ pub struct Props {
     /// The causes that are lit.
     pub why: Rc<[EventRow]>,
     /// Called with the reader's actions.
-    pub on: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The diagram's messages.

@@ -5,7 +5,7 @@ use crate::i18n::fill;
 use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::PRACTICE_CHUNK;
 use crate::ui::column::practice::PRACTICE_SLOT;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use yew::prelude::*;
 
 pub fn picture(view: &View) -> Option<Html> {
@@ -26,7 +26,7 @@ pub fn caption(view: &View) -> Option<Html> {
         <div class="as-node__caption">
             <h2>{ fill(strings.you_are, &[&node.name]) }</h2>
             <p>{ strings.see_as_note }</p>
-            <button type="button" class="btn btn--primary" data-role="see-all" onclick={view.send_play(PlayAct::SeeAs(None))}>{ strings.see_all }</button>
+            <button type="button" class="btn btn--primary" data-role="see-all" onclick={view.send(Command::SeeAsNode(None))}>{ strings.see_all }</button>
         </div>
     })
 }

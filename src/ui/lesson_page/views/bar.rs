@@ -6,10 +6,8 @@ use crate::ui::browser::chunks::known_id;
 use crate::ui::browser::site_url::packed_course;
 use crate::ui::column::tabs;
 use crate::ui::column::tracks::tracks_row_in;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
-use crate::ui::model::player::Ask;
 use crate::ui::stage::transport::transport_more;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
@@ -17,16 +15,16 @@ use yew::prelude::*;
 /// The dropdown under the lesson's title: the tabs (on a phone), the stories, and the current story's cards.
 pub fn picker(view: &View) -> Option<Html> {
     let (prose, lesson) = (view.player.prose()?, view.player.run().borrow().about().id);
-    let button = |label: AttrValue, ask: Ask| {
-        html! { <button type="button" class="btn btn--quiet" onclick={view.on.ask.reform(move |_| ask)}>{ label }</button> }
+    let button = |label: AttrValue, command: Command| {
+        html! { <button type="button" class="btn btn--quiet" onclick={view.send(command)}>{ label }</button> }
     };
     let cards = view.snapshot.cards.iter().enumerate().map(|(index, card)| {
-        html! { <li>{ button(prose.title(&format!("story.{}", card.id)), Ask::Turn(index)) }</li> }
+        html! { <li>{ button(prose.title(&format!("story.{}", card.id)), Command::ShowCard(index)) }</li> }
     });
     Some(html! {
         <>
-            <div class="picker__parts">{ for tabs(lesson, view.lang).into_iter().map(|tab| button(tab.label, Ask::Tab(tab.id))) }</div>
-            { tracks_row_in(view.player.course().map(AsRef::as_ref), view.lang, &**view.player.run().borrow(), &view.on.act) }
+            <div class="picker__parts">{ for tabs(lesson, view.lang).into_iter().map(|tab| button(tab.label, Command::ShowTab(tab.id))) }</div>
+            { tracks_row_in(view.player.course().map(AsRef::as_ref), view.lang, &**view.player.run().borrow(), &view.on.command) }
             <ol class="picker__cards" aria-label={view.strings.story}>{ for cards }</ol>
         </>
     })
@@ -38,8 +36,8 @@ pub fn menu(view: &View) -> Html {
     if player.modes().tab() == PRACTICE_TAB {
         return Html::default();
     }
-    let checkbox = |class: &'static str, checked: bool, label: &'static str, set: fn(bool) -> Act| {
-        let onchange = view.on.act.reform(move |_| set(!checked));
+    let checkbox = |class: &'static str, checked: bool, label: &'static str, set: fn(bool) -> Command| {
+        let onchange = view.on.command.reform(move |_| set(!checked));
         html! { <label class={classes!("check", class)}><input type="checkbox" {checked} {onchange} /><span>{ label }</span></label> }
     };
     let (sign, label) =
@@ -50,13 +48,13 @@ pub fn menu(view: &View) -> Html {
             <div class="more__narrow">
                 { dock::inspector_button(view, "btn btn--quiet", None) }
                 { dock::request_button(view, "btn btn--quiet", None) }
-                <button type="button" class="btn btn--quiet" onclick={view.send(Act::TogglePlay)}>{ icon(sign) }{ label }</button>
+                <button type="button" class="btn btn--quiet" onclick={view.send(Command::TogglePlay)}>{ icon(sign) }{ label }</button>
                 <div data-stays="">{ dock::steps_and_time(view, None) }</div>
             </div>
             <div class="more__pace">{ dock::speed_select(view) }</div>
-            { transport_more(strings, dock::speeds(view), &view.on.act) }
-            { checkbox("story__ask", player.questions().are_enabled(), strings.actions().predict_ask, Act::Questions) }
-            { checkbox("story__stops", player.stops_at_violations(), strings.actions().violation_stop, Act::Stops) }
+            { transport_more(strings, dock::speeds(view), &view.on.command) }
+            { checkbox("story__ask", player.questions().are_enabled(), strings.actions().predict_ask, Command::SetAskQuestions) }
+            { checkbox("story__stops", player.stops_at_violations(), strings.actions().violation_stop, Command::SetStopAtViolations) }
         </>
     }
 }
@@ -66,7 +64,7 @@ pub fn add_to_my_story_button(view: &View, class: &'static str) -> Option<Html> 
     let is_lesson = known_id(view.player.run().borrow().about().id).is_some();
     (is_lesson && view.player.modes().tab() != READING_TAB && packed_course().is_none()).then(|| {
         html! {
-            <button type="button" {class} data-role="add-moment" onclick={view.send_play(PlayAct::AddToStory)}>
+            <button type="button" {class} data-role="add-moment" onclick={view.send(Command::AddToMyStory)}>
                 { icon(Sign::Plus) }{ PlayStrings::of(view.lang).add_to_story }
             </button>
         }

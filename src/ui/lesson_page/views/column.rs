@@ -7,7 +7,7 @@ use crate::ui::column::conditions::ConditionsQuery;
 use crate::ui::column::setup::Specs;
 use crate::ui::lesson_page::Msg;
 use crate::ui::model::modes::{PLAY_TAB, STORY_TAB, TASKS_TAB};
-use crate::ui::model::player::{Ask, cards};
+use crate::ui::model::player::cards;
 use crate::ui::model::prose::Prose;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::stage::violation_card::{Violation, solved_card, violation_card};
@@ -73,8 +73,7 @@ fn tabs(view: &View, prose: Prose) -> Html {
             tasks={snapshot.tasks.clone()} {task} {conditions} is_at_work={player.can_undo() || player.overlays().is_tray_open()}
             specs={Specs(run.param_specs())} params={run.params().clone()} seed={run.seed()} link={&view.queries.link}
             own={modes.shown().is_own() && !modes.is_autoplay()} watched={modes.shown().watched().map(str::to_owned)}
-            tab={modes.tab()} {play} on={&on.act} on_play={&on.play} on_tab={on.ask.reform(Ask::Tab)}
-            on_without={cards::offered_replay_without(player).map(|_| on.ask.reform(|()| Ask::Without))} />
+            tab={modes.tab()} {play} on={&on.command} offers_replay_without={cards::offered_replay_without(player).is_some()} />
     }
 }
 
@@ -129,7 +128,7 @@ fn violation(view: &View) -> Option<Html> {
     let violation = Violation::from(view.snapshot.violation.clone()?);
     let solves_task = view.snapshot.tasks.iter().any(|task| task.solved == Some(view.snapshot.status.step));
     if solves_task && view.player.modes().tab() == TASKS_TAB {
-        return Some(solved_card(view.lang, &violation, &view.on.act));
+        return Some(solved_card(view.lang, &violation, &view.on.command));
     }
-    Some(violation_card(view.strings, &violation, &view.on.act))
+    Some(violation_card(view.strings, &violation, &view.on.command))
 }

@@ -6,10 +6,10 @@ use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::{classroom_url, site_url};
 use crate::ui::lesson_page::quiz::Quiz;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{PRACTICE_TAB, TASKS_TAB};
+use crate::ui::model::player::PageKind;
 use crate::ui::model::player::overlays::Overlay;
-use crate::ui::model::player::{Command, PageKind};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::OpenedRun;
 use crate::ui::site::hand_in::{HandIn, kept_runs};
@@ -79,17 +79,15 @@ fn share_question(view: &View, overlay: &Overlay) -> Html {
     html! {
         <Dialog title={strings.more().share_question} on_close={&on.close}>
             <p><CopyButton label={strings.more().copy_question} text={classroom_url::for_others(&address)} {lang} /></p>
-            <p><button type="button" class="btn" onclick={view.send(Act::Code)}>{ strings.more().question_code }</button></p>
+            <p><button type="button" class="btn" onclick={view.send(Command::ShowQrCode)}>{ strings.more().question_code }</button></p>
         </Dialog>
     }
 }
 
 fn menu_context(view: &View) -> Acting {
     Acting {
-        on_open: view.on.command.reform(Command::Open),
         on_inputs: view.on.inject.clone(),
-        on_play: view.on.play.clone(),
-        on_side: view.on.choose_side.clone(),
+        on: view.on.command.clone(),
         on_point: view.on.hover.clone(),
         on_close: view.on.close.clone(),
         run: OpenedRun(view.player.run().clone()),

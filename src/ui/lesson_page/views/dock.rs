@@ -6,11 +6,10 @@ use crate::i18n::Text;
 use crate::sim::Input;
 use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::Chunk;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Mode, TASKS_TAB};
+use crate::ui::model::player::PageKind;
 use crate::ui::model::player::playground::WITHOUT_SAFEGUARD;
-use crate::ui::model::player::{Ask, Command, PageKind};
 use crate::ui::stage::transport::{self, Speeds, play_button};
 use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use yew::prelude::*;
@@ -29,7 +28,7 @@ pub fn dock(view: &View) -> Html {
         <div class="lesson__controls" onpointerenter={|_| Chunk::Tools.ahead()} onfocusin={|_| Chunk::Tools.ahead()}>
             { tray_button(view) }
             { view.late(|views| views.again_button) }
-            { play_button(view.strings, &player.status_with_plans(), player.clock().is_running(), &view.on.act) }
+            { play_button(view.strings, &player.status_with_plans(), player.clock().is_running(), &view.on.command) }
             { view.late(|views| views.clock_controls) }
             <span class="lesson__gap" />
             if shows_request_button {
@@ -43,7 +42,7 @@ pub fn dock(view: &View) -> Html {
 
 pub fn tray_button(view: &View) -> Html {
     html! {
-        <button type="button" class="btn" data-role="act" aria-keyshortcuts="t" onclick={view.send_play(PlayAct::Tray)}
+        <button type="button" class="btn" data-role="act" aria-keyshortcuts="t" onclick={view.send(Command::ToggleTray)}
             aria-expanded={view.player.overlays().is_tray_open().to_string()}>
             { icon(Sign::Fault) }<span>{ TRAY.get(view.lang) }</span>
         </button>
@@ -53,7 +52,7 @@ pub fn tray_button(view: &View) -> Html {
 pub fn again_button(view: &View) -> Option<Html> {
     (view.player.modes().shown().mode == Mode::Story && view.player.replay_without().is_none()).then(|| {
         html! {
-            <button type="button" class="btn" data-role="again" onclick={view.on.ask.reform(|_| Ask::Again)}>
+            <button type="button" class="btn" data-role="again" onclick={view.send(Command::ReplayCard)}>
                 { icon(Sign::Restart) }<span>{ AGAIN.get(view.lang) }</span>
             </button>
         }
@@ -73,7 +72,7 @@ pub fn clock_controls(view: &View) -> Html {
     let strings = PlayStrings::of(view.lang);
     let title = if view.snapshot.status.at_limit { view.strings.at_limit } else { strings.skip_hint };
     let skip_button = html! {
-        <button type="button" class="btn btn--quiet" data-role="skip" {title} onclick={view.send_play(PlayAct::Skip)}>
+        <button type="button" class="btn btn--quiet" data-role="skip" {title} onclick={view.send(Command::Skip)}>
             { icon(Sign::Next) }<span>{ strings.skip }</span>
         </button>
     };
@@ -81,7 +80,7 @@ pub fn clock_controls(view: &View) -> Html {
 }
 
 pub fn steps_and_time(view: &View, skip_button: Option<Html>) -> Html {
-    transport::steps(view.lang, &view.snapshot.status, view.player.pause_reason(), skip_button, &view.on.act)
+    transport::steps(view.lang, &view.snapshot.status, view.player.pause_reason(), skip_button, &view.on.command)
 }
 
 pub(super) fn speeds(view: &View) -> Speeds {
@@ -93,7 +92,7 @@ pub(super) fn speeds(view: &View) -> Speeds {
 }
 
 pub fn speed_select(view: &View) -> Html {
-    transport::paces(view.lang, speeds(view), &view.on.act, &view.on.play)
+    transport::paces(view.lang, speeds(view), &view.on.command)
 }
 
 pub fn undo_and_restart(view: &View) -> Option<Html> {
@@ -102,7 +101,7 @@ pub fn undo_and_restart(view: &View) -> Option<Html> {
 
 pub fn undo_button(view: &View) -> Html {
     html! {
-        <button type="button" class="btn" data-role="undo" aria-keyshortcuts="u" onclick={view.send_play(PlayAct::Undo)}
+        <button type="button" class="btn" data-role="undo" aria-keyshortcuts="u" onclick={view.send(Command::Undo)}
             aria-disabled={(!view.player.can_undo()).to_string()}>
             { PlaySign::Undo.icon() }<span>{ PlayStrings::of(view.lang).undo }</span>
         </button>
@@ -113,7 +112,7 @@ pub fn restart_button(view: &View) -> Html {
     let playground = view.explanation.playground();
     let is_finished = playground.is_some_and(|it| it.next.is_none() && it.is_settled && it.side == WITHOUT_SAFEGUARD);
     let class = classes!("btn", is_finished.then_some("btn--primary"));
-    let onclick = if playground.is_some() { view.send_play(PlayAct::Playground) } else { view.send(Act::Rerun) };
+    let onclick = if playground.is_some() { view.send(Command::OpenPlayground) } else { view.send(Command::Restart) };
     let title = PlayStrings::of(view.lang).start_again;
     html! {
         <button type="button" {class} data-role="start-again" {title} {onclick}>{ icon(Sign::Restart) }<span>{ title }</span></button>
@@ -125,7 +124,7 @@ pub fn request_button(view: &View, class: &'static str, role: Option<&'static st
     let request = view.snapshot.main_request.as_ref()?;
     let input = Input::Request(request.node, request.request.clone());
     Some(html! {
-        <button type="button" {class} data-role={role} onclick={view.on.command.reform(move |_| Command::Request(input.clone()))}>
+        <button type="button" {class} data-role={role} onclick={view.on.command.reform(move |_| Command::SendRequest(input.clone()))}>
             { icon(Sign::Onward) }<span class="request">{ request.label.get(view.lang) }</span>
         </button>
     })
@@ -136,7 +135,7 @@ pub fn inspector_button(view: &View, class: &'static str, role: Option<&'static 
     let is_open = view.player.panels().has_inspector();
     let violated = view.snapshot.properties.iter().filter(|it| matches!(it.verdict, Verdict::Violated(..))).count();
     html! {
-        <button type="button" {class} data-role={role} aria-expanded={is_open.to_string()} onclick={view.send(Act::Inside)}
+        <button type="button" {class} data-role={role} aria-expanded={is_open.to_string()} onclick={view.send(Command::ToggleInspector)}
             onpointerenter={|_| Chunk::Panels.ahead()} onfocus={|_| Chunk::Panels.ahead()}>
             { icon(Sign::Inside) }<span>{ view.strings.inspector_open }</span>
             if !is_open && violated > 0 { <span class="tabs__alarm">{ violated }</span> }

@@ -4,7 +4,7 @@
 use super::{View, dialogs, dock, presenter, stage, strip, warnings};
 use crate::ui::browser::focus::find;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::cards;
 use crate::ui::model::player::clock::Target;
 use crate::ui::model::route::LessonRoute;
@@ -54,18 +54,18 @@ fn main_button(view: &View) -> Html {
     let has_run_ended = view.snapshot.status.at_limit || view.snapshot.status.next_at.is_none();
     let has_story_ended =
         cards::has_reached_last(player) || matches!(player.clock().target(), Some(Target::BlockedCard));
-    let (act, sign, label) = if player.clock().is_running() {
-        (Act::Pause, Sign::Pause, strings.pause)
+    let (command, sign, label) = if player.clock().is_running() {
+        (Command::Pause, Sign::Pause, strings.pause)
     } else if is_story && has_story_ended {
-        (Act::Rerun, Sign::Restart, strings.actions().restart)
+        (Command::Restart, Sign::Restart, strings.actions().restart)
     } else if !is_own && has_run_ended {
-        (Act::Replay, Sign::Restart, strings.actions().link_play)
+        (Command::ReplaySharedRun, Sign::Restart, strings.actions().link_play)
     } else {
-        (if is_story { Act::Continue } else { Act::TogglePlay }, Sign::Play, strings.play)
+        (if is_story { Command::Continue } else { Command::TogglePlay }, Sign::Play, strings.play)
     };
     html! {
         <button type="button" class="btn btn--icon btn--primary transport__play" aria-label={label} title={label}
-            onclick={view.send(act)}>{ icon(sign) }</button>
+            onclick={view.send(command)}>{ icon(sign) }</button>
     }
 }
 
@@ -75,8 +75,8 @@ fn link_to_full_page(view: &View) -> Html {
     let href = moment.unwrap_or_else(|| LessonRoute::start(view.player.run().borrow().about().id).hash().into());
     let title = view.strings.more().open_here;
     html! {
-        <a class="frame__open" {href} target="_blank" rel="noopener" {title} onfocus={view.on.act.reform(|_| Act::Pause)}
-            onpointerdown={view.on.act.reform(|_| Act::Pause)}>{ title }{ icon(Sign::Onward) }</a>
+        <a class="frame__open" {href} target="_blank" rel="noopener" {title} onfocus={view.on.command.reform(|_| Command::Pause)}
+            onpointerdown={view.on.command.reform(|_| Command::Pause)}>{ title }{ icon(Sign::Onward) }</a>
     }
 }
 

@@ -9,7 +9,8 @@ use crate::ui::inspector::history::{FAULTS_MAX, OPERATIONS_MAX};
 use crate::ui::inspector::logs::{Setting, StateLogs};
 use crate::ui::inspector::{Describe, Props, Queries};
 use crate::ui::lesson_page::panels_chunk::{PANELS, Panels};
-use crate::ui::model::act::{Act, EventQuery, Window};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{EventQuery, Window};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
@@ -29,7 +30,7 @@ pub fn inspector(view: &View) -> Option<Html> {
     view.player.panels().has_inspector().then(|| {
         html! {
             <div class="lesson__inspector">
-                <button type="button" class="btn btn--quiet inside" onclick={view.send(Act::Inside)}>
+                <button type="button" class="btn btn--quiet inside" onclick={view.send(Command::ToggleInspector)}>
                     { icon(Sign::Close) }{ view.strings.actions().inspector_close }
                 </button>
                 { INSIDE_SLOT.get().map_or_else(|| view.loading(&[Chunk::Panels]), |chunk| (chunk.contents)(view)) }
@@ -56,7 +57,7 @@ fn contents(view: &View) -> Html {
         why: player.panels().causes().clone(),
         reasons: kit::session::reasons(&**run, player.panels().causes(), first_own_step, view.lang),
         queries: view.queries.inspector.get_or_init(|| queries(view)).clone(),
-        on: view.on.act.clone(),
+        on: view.on.command.clone(),
     });
     let normal_size = Setting::Near;
     let context = StateLogs(strip::log_table(view, normal_size));

@@ -10,7 +10,7 @@ use crate::ui::browser::deferred::Deferred;
 use crate::ui::column::tracks::running_track;
 use crate::ui::lesson_page::tools_chunk::TOOLS_SLOT;
 use crate::ui::lesson_page::{LessonPage, Msg};
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::route::LessonRoute;
@@ -111,7 +111,7 @@ pub fn overlays(view: &View) -> Html {
         },
         (_, Some(tools)) => (tools.tray_and_dialog)(view),
         (Some(_), None) => view.loading_over_page(&[Chunk::Tools], &view.on.close),
-        (None, None) => view.loading_over_page(&[Chunk::Tools], &view.on.play.reform(|()| PlayAct::Tray)),
+        (None, None) => view.loading_over_page(&[Chunk::Tools], &view.on.command.reform(|()| Command::ToggleTray)),
     };
     html! { <>{ open }{ warnings::notices(view) }</> }
 }

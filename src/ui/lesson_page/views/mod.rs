@@ -26,10 +26,10 @@ use crate::sim::NodeId;
 use crate::strings::Strings;
 use crate::ui::browser::chunks::{Chunk, Coming, over};
 use crate::ui::column::conditions::ConditionsQuery;
-use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::explanation::ActExplanation;
 use crate::ui::model::player::{RunPlayer, Snapshot};
+use crate::ui::model::thing::Thing;
 use crate::ui::stage::Painter;
 use crate::ui::stage::terms::{Named, named, terms_of};
 use kit::board::{Marks, Staging};
@@ -60,13 +60,9 @@ pub struct View<'a> {
 }
 
 impl View<'_> {
-    /// A click handler that sends `act`.
-    pub fn send(&self, act: Act) -> Callback<MouseEvent> {
-        self.on.act.reform(move |_| act.clone())
-    }
-
-    fn send_play(&self, act: PlayAct) -> Callback<MouseEvent> {
-        self.on.play.reform(move |_| act)
+    /// A click handler that sends `command`.
+    pub fn send(&self, command: Command) -> Callback<MouseEvent> {
+        self.on.command.reform(move |_| command.clone())
     }
 
     pub fn lesson_title(&self) -> &'static str {

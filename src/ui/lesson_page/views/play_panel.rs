@@ -6,9 +6,8 @@ use crate::i18n::fill;
 use crate::strings::PlayStrings;
 use crate::ui::column::account::Account;
 use crate::ui::column::predict::prediction_card;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{STORY_TAB, TASKS_TAB};
-use crate::ui::model::player::Ask;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
@@ -49,7 +48,7 @@ pub fn caption(view: &View) -> Html {
     let strings = PlayStrings::of(view.lang);
     let intro = || html! { <section class="caused"><h2>{ strings.title }</h2></section> };
     let onclick =
-        if view.player.is_free() { view.on.ask.reform(|_| Ask::Tab(STORY_TAB)) } else { view.send(Act::Continue) };
+        if view.player.is_free() { view.send(Command::ShowTab(STORY_TAB)) } else { view.send(Command::Continue) };
     html! {
         <div class="play play--caption">
             { outcome(view) }{ consequences(view).unwrap_or_else(intro) }
@@ -67,7 +66,7 @@ pub fn consequences(view: &View) -> Option<Html> {
     let request = if offers_request { dock::request_button(view, "btn btn--link", None) } else { None };
     let chapters = view.explanation.chapters().clone();
     let marked_step = view.snapshot.status.step.checked_sub(1).filter(|_| !view.explanation.marked_nodes().is_empty());
-    Some(html! { <Account {report} {chapters} {marked_step} {request} on={&view.on.act} on_play={&view.on.play} /> })
+    Some(html! { <Account {report} {chapters} {marked_step} {request} on={&view.on.command} /> })
 }
 
 /// A status line with the latest request's result. It shows the lesson's guarantee instead if there was no request,
@@ -94,7 +93,7 @@ pub fn guarantee(view: &View) -> Option<Html> {
     let reason = match &guarantee.verdict {
         // A violation's card has this button already.
         Some(Verdict::Violated(mark, _)) if view.snapshot.violation.is_none() => html! {
-            <button type="button" class="btn btn--link" onclick={view.send(Act::Why(mark.record))}>{ view.strings.actions().why }</button>
+            <button type="button" class="btn btn--link" onclick={view.send(Command::ShowCauses(mark.record))}>{ view.strings.actions().why }</button>
         },
         Some(Verdict::Unclaimed(_, why)) => {
             html! { <p data-role="assumption">{ fill(strings.because, &[why.get(view.lang)]) }</p> }
@@ -114,7 +113,7 @@ fn optional_question(view: &View) -> Option<Html> {
     Some(html! {
         <details key={question.id} class="guess" data-role="guess">
             <summary>{ fill(PlayStrings::of(view.lang).guess, &[&prose.title(&format!("predict.{}", question.id))]) }</summary>
-            { prediction_card(view.lang, question, prose, &view.on.act) }
+            { prediction_card(view.lang, question, prose, &view.on.command) }
         </details>
     })
 }
@@ -126,6 +125,6 @@ pub fn undo_and_repair(view: &View) -> Html {
 fn repair_button(view: &View) -> Option<Html> {
     let repairs = &view.stage_marks.remedies;
     let label = if repairs.len() > 1 { PlayStrings::of(view.lang).repair_all } else { &repairs.first()?.words };
-    let onclick = view.send(Act::Inject(repairs.iter().flat_map(|repair| repair.inputs.clone()).collect()));
+    let onclick = view.send(Command::Inject(repairs.iter().flat_map(|repair| repair.inputs.clone()).collect()));
     Some(html! { <button type="button" class="btn btn--primary" data-role="repair" {onclick}>{ label }</button> })
 }

@@ -5,8 +5,7 @@ use super::{View, dock, play_panel};
 use crate::i18n::fill;
 use crate::lessons::question;
 use crate::strings::PlayStrings;
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::PageKind;
 use crate::ui::model::player::explanation::side_label;
 use crate::ui::model::player::playground::{ClickerStep, WITHOUT_SAFEGUARD, next_clicker_step};
@@ -59,7 +58,7 @@ fn clicker_button(view: &View, playground: &PlaygroundView) -> Option<Html> {
     };
     Some(html! {
         <div class="playground__try">
-            <button type="button" class="btn btn--primary" data-role={role} onclick={view.send(Act::Continue)}>
+            <button type="button" class="btn btn--primary" data-role={role} onclick={view.send(Command::Continue)}>
                 <span>{ label }</span>{ icon(Sign::Onward) }
             </button>
         </div>
@@ -72,7 +71,7 @@ fn suggestions(view: &View, playground: &PlaygroundView) -> Html {
     let buttons = playground.suggestions.iter().enumerate().map(|(index, it)| html! {
         <button type="button" class={classes!("btn", (recommended == Some(index)).then_some("btn--primary"))}
             data-role="suggestion" data-done={it.is_done.to_string()} aria-description={it.is_done.then_some(strings.done)}
-            aria-disabled={(!it.is_possible).to_string()} onclick={view.send_play(PlayAct::Suggest(index))}>
+            aria-disabled={(!it.is_possible).to_string()} onclick={view.send(Command::FollowSuggestion(index))}>
             if it.is_done { { icon(Sign::Holds) } }
             <span>{ &it.label }</span>
         </button>
@@ -116,11 +115,11 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
                 { text(shown) }
                 if let Some(outcome_at) = playground.horizon.filter(|_| needs_skip) {
                     <button type="button" class="btn btn--link outcome__act" data-role="to-outcomes"
-                        onclick={view.send_play(PlayAct::SkipTo(outcome_at))}>{ strings.skip }</button>
+                        onclick={view.send(Command::SkipTo(outcome_at))}>{ strings.skip }</button>
                 }
             </div>
             <button type="button" class="outcome outcome--other" data-role="side" data-place={other.to_string()} data-good={is_good(other)}
-                onclick={view.send_play(PlayAct::Side(other))}>
+                onclick={view.send(Command::ShowSide(other))}>
                 <span>{ side_label(playground, other, strings) }<span class="outcome__watch">{ " · " }<u>{ strings.watch }</u></span></span>
                 { text(other) }
             </button>
@@ -137,7 +136,7 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
 pub fn open_button(view: &View) -> Option<Html> {
     Player::exists_for(&**view.player.run().borrow()).then(|| {
         html! {
-            <button type="button" class="btn" data-role="to-playground" onclick={view.send_play(PlayAct::Playground)}>
+            <button type="button" class="btn" data-role="to-playground" onclick={view.send(Command::OpenPlayground)}>
                 { PlayStrings::of(view.lang).to_playground }
             </button>
         }

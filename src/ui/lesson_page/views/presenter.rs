@@ -9,7 +9,7 @@ use crate::ui::browser::sheet::Sheet;
 use crate::ui::column::predict::standing;
 use crate::ui::column::story::{Showing, sentences};
 use crate::ui::lesson_page::remote::Remote;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Mode, PRACTICE_TAB, STORY_TAB};
 use crate::ui::model::player::LessonModel;
 use crate::ui::model::player::cards::{self, INTRODUCTION};
@@ -30,7 +30,7 @@ pub fn presenter(view: &View, model: &LessonModel) -> Html {
         <>
             <Sheet css={STYLE} />
             <Awake />
-            <Remote on={&view.on.act} />
+            <Remote on={&view.on.command} />
             if has_caption { <h1 class="unseen">{ view.lesson_title() }</h1>{ warnings::changed_protocol(view) } }
             <div class="hall__caption">{ caption(view) }</div>
             <div class="hall__slides" aria-live="polite">{ slides::current_slide(view, model) }</div>
@@ -74,10 +74,17 @@ pub fn caption(view: &View) -> Option<Html> {
 }
 
 /// A button with an icon, whose tooltip has its label and its key.
-pub fn icon_button(view: &View, label: &'static str, key: &str, role: &'static str, act: Act, sign: Sign) -> Html {
+pub fn icon_button(
+    view: &View,
+    label: &'static str,
+    key: &str,
+    role: &'static str,
+    command: Command,
+    sign: Sign,
+) -> Html {
     html! {
         <button type="button" class="btn btn--icon" data-role={role} title={format!("{label} ({key})")} aria-label={label}
-            onclick={view.send(act)}>{ icon(sign) }</button>
+            onclick={view.send(command)}>{ icon(sign) }</button>
     }
 }
 
@@ -88,14 +95,14 @@ fn lecturers_buttons(view: &View, model: &LessonModel) -> Html {
     html! {
         <div class="hall__lectern" role="group" aria-label={view.strings.presenter}>
             if let Some(text) = position(view, model) { <span class="hall__counter" data-role="counter">{ text }</span> }
-            <button type="button" class="btn" aria-expanded={has_column.to_string()} onclick={view.send(Act::Story)}>
+            <button type="button" class="btn" aria-expanded={has_column.to_string()} onclick={view.send(Command::ToggleColumn)}>
                 { if has_column { strings.hide_story } else { strings.show_story } }
             </button>
             if offers_playground { { playground_panel::open_button(view) } }
-            { icon_button(view, view.strings.inspector_open, "I", "look", Act::Inside, Sign::Inside) }
-            { icon_button(view, strings.quiz_title, "M", "quiz", Act::Quiz, Sign::Quiz) }
-            { icon_button(view, strings.qr_title, "Q", "code", Act::Code, Sign::Code) }
-            { icon_button(view, strings.presenter_end, "P", "presenter-end", Act::Presenter, Sign::Close) }
+            { icon_button(view, view.strings.inspector_open, "I", "look", Command::ToggleInspector, Sign::Inside) }
+            { icon_button(view, strings.quiz_title, "M", "quiz", Command::OpenQuiz, Sign::Quiz) }
+            { icon_button(view, strings.qr_title, "Q", "code", Command::ShowQrCode, Sign::Code) }
+            { icon_button(view, strings.presenter_end, "P", "presenter-end", Command::TogglePresenter, Sign::Close) }
         </div>
     }
 }
@@ -125,7 +132,7 @@ fn question(view: &View) -> Option<Html> {
         html! {
             <li>
                 <button type="button" class={option_class} disabled={question.answer.is_some()}
-                    onclick={view.send(Act::Answer(index))}>
+                    onclick={view.send(Command::Answer(index))}>
                     <kbd translate="no">{ index + 1 }</kbd><span>{ option.get(view.lang) }</span>
                 </button>
             </li>
@@ -133,8 +140,8 @@ fn question(view: &View) -> Option<Html> {
     });
     let right_option = question.answer.and_then(|answer| question.options.get(answer.right));
     let (next, label) = match right_option {
-        Some(_) => (Act::PassQuestion, view.strings.actions().predict_go_on),
-        None => (Act::Answer(NO_OPTION), view.strings.more().predict_show),
+        Some(_) => (Command::DismissQuestion, view.strings.actions().predict_go_on),
+        None => (Command::Answer(NO_OPTION), view.strings.more().predict_show),
     };
     Some(html! {
         <section class="predict hall__question" tabindex="-1" aria-labelledby="predict-title">

@@ -5,7 +5,7 @@ use crate::lessons::{abouts, position, question};
 use crate::strings::PlayStrings;
 use crate::ui::browser::prose::{first_sentence, fragment, prose_text};
 use crate::ui::browser::{classroom_url, site_url};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::onward::Slide;
 use crate::ui::model::player::{LessonModel, cards};
 use crate::ui::model::story_progress::StoryId;
@@ -41,7 +41,7 @@ pub fn current_slide(view: &View, model: &LessonModel) -> Option<Html> {
         }
         None => return None,
     };
-    Some(slide(overline, title, content, view.strings.story_continue, view.send(Act::Continue)))
+    Some(slide(overline, title, content, view.strings.story_continue, view.send(Command::Continue)))
 }
 
 /// The sentences of a paragraph, as a list.
@@ -70,5 +70,5 @@ fn closing_slide(view: &View, stories: &[StoryId]) -> Option<Html> {
         </div>
     };
     let leave = view.strings.more().presenter_end;
-    Some(slide(view.strings.site_name, strings.lecture_over, content, leave, view.send(Act::Presenter)))
+    Some(slide(view.strings.site_name, strings.lecture_over, content, leave, view.send(Command::TogglePresenter)))
 }

@@ -5,7 +5,7 @@ use crate::sim::digest_hex;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::PageKind;
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::stage_tool::StageTool;
@@ -58,7 +58,7 @@ pub fn tool_bar(view: &View) -> Html {
     html! {
         <>
             { styles() }
-            if view.player.is_free() { <ToolBar tool={sandbox.tool()} has_hint={sandbox.shows_tool_hint()} on={&view.on.play} /> }
+            if view.player.is_free() { <ToolBar tool={sandbox.tool()} has_hint={sandbox.shows_tool_hint()} on={&view.on.command} /> }
         </>
     }
 }
@@ -90,11 +90,11 @@ pub fn stage(view: &View) -> Html {
         (tool == StageTool::Crash).then_some("stage--crash"),
         tool.fault().map(|_| "stage--catch")
     );
-    let play = view.on.play.clone();
+    let send = view.on.command.clone();
     let onfocusin = view.on.hover.reform(move |event: FocusEvent| {
         // Pause while a message has keyboard focus: delivering it would remove its element and lose the focus.
         if is_on_page(".message :focus-visible") {
-            play.emit(PlayAct::Wait);
+            send.emit(Command::PauseUntilAct);
         }
         picked(event.target()?)
     });

@@ -14,7 +14,7 @@ use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::inspector::chart::Props as ChartProps;
 use crate::ui::inspector::logs::{self, LogsPanel, Setting};
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::Mode;
 use crate::ui::model::player::cards;
 use crate::ui::model::run::OpenedRun;
@@ -46,7 +46,7 @@ pub fn strip(view: &View) -> Html {
                 <Timeline status={snapshot.status.clone()} marks={snapshot.marks.clone()} branches={snapshot.branches.clone()}
                     lanes={&view.queries.lanes} revision={snapshot.revision} actors={view.lane_nodes.clone()}
                     since={timeline_window(view)} flags={view.explanation.timeline_flags().clone()}
-                    chart={chart(view).filter(|_| !has_large_chart(view))} zooms={view.player.is_free()} on_act={&view.on.act} />
+                    chart={chart(view).filter(|_| !has_large_chart(view))} zooms={view.player.is_free()} on={&view.on.command} />
             </Deferred>
         </div>
     }
@@ -147,9 +147,9 @@ fn small_logs(view: &View) -> Option<Html> {
     let is_open =
         panels.wants_logs().unwrap_or(is_open_by_default && (view.explanation.playground().is_none() || !is_phone()));
     let viewing_distance = if panels.is_presenting() { Setting::Far } else { Setting::Near };
-    let onclick = view.on.play.reform(move |event| {
+    let onclick = view.on.command.reform(move |event| {
         leave_after_pointer(event);
-        PlayAct::Logs(!is_open)
+        Command::ShowLogs(!is_open)
     });
     Some(html! {
         <>

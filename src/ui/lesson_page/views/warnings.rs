@@ -2,16 +2,15 @@
 
 use super::View;
 use crate::i18n::fill;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::PLAY_TAB;
-use crate::ui::model::player::Command;
 use crate::ui::model::player::outbox::NoticeKind;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::notices::{self as widget, Notice, Tone};
 use yew::prelude::*;
 
 pub fn notices(view: &View) -> Html {
-    let return_button = || (view.strings.actions().run_return.into(), view.send(Act::Return));
+    let return_button = || (view.strings.actions().run_return.into(), view.send(Command::ReturnToPreviousRun));
     let notices = view.player.outbox().notices().iter().map(|notice| Notice {
         id: notice.id,
         tone: match notice.kind {
@@ -49,7 +48,7 @@ fn shared_run_banner(view: &View) -> Html {
     html! {
         <div class="banner" role="status">
             <p>{ text }</p>
-            <button type="button" class="btn btn--primary" onclick={view.send(Act::Replay)}>{ strings.link_play }</button>
+            <button type="button" class="btn btn--primary" onclick={view.send(Command::ReplaySharedRun)}>{ strings.link_play }</button>
             <button type="button" class="btn btn--quiet" onclick={close}>{ view.strings.dismiss }</button>
         </div>
     }

@@ -11,10 +11,10 @@ mod tests;
 pub use file::check_size;
 pub use position::{Phase, Position};
 
-use super::act::Thing;
 use super::documents::Slot;
 use super::route::{MY_STORY, asked};
 use super::sharer_note::plain_line;
+use super::thing::Thing;
 use crate::i18n::{Lang, fill};
 use crate::session::{LINK_CHARS_MAX, LinkError, Session, lesson_of};
 use crate::strings::StoryStrings;

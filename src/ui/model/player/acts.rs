@@ -7,11 +7,11 @@ use super::{PageKind, RunPlayer, story, switching};
 use crate::session::{Advance, Session};
 use crate::sim::{Input, MessageId};
 use crate::strings::values::input_error;
-use crate::ui::model::act::Thing;
-use crate::ui::model::free_play_act::Awaited;
+use crate::ui::model::command::ArmedFault;
 use crate::ui::model::modes::{Event, TASKS_TAB};
 use crate::ui::model::partition::PartitionDraft;
 use crate::ui::model::stage_tool::{StageTool, toggled};
+use crate::ui::model::thing::Thing;
 
 pub fn open(player: &mut RunPlayer, overlay: Overlay) {
     if matches!(overlay, Overlay::Menu(_) | Overlay::Partition(_)) {
@@ -87,7 +87,7 @@ pub fn toggle_tool(player: &mut RunPlayer, tool: StageTool) {
 }
 
 /// Arms a fault, which will hit the next message on a link. Arming the same fault again cancels it.
-pub fn arm_fault(player: &mut RunPlayer, awaited: Awaited) {
+pub fn arm_fault(player: &mut RunPlayer, awaited: ArmedFault) {
     switching::take_over(player);
     player.sandbox.toggle_armed_fault(awaited, &player.snapshot.staging.scene);
     close_overlay(player);
@@ -108,7 +108,7 @@ pub fn press(player: &mut RunPlayer, thing: Thing) {
     match (thing, player.tool().fault()) {
         (Thing::Node(_), _) if player.tool() == StageTool::Crash => act(player, &toggled(scene, thing)),
         (Thing::Link(..), _) if player.tool() == StageTool::Cut => act(player, &toggled(scene, thing)),
-        (Thing::Link(from, to), Some(fault)) => arm_fault(player, Awaited { from, to, is_one_way: false, fault }),
+        (Thing::Link(from, to), Some(fault)) => arm_fault(player, ArmedFault { from, to, is_one_way: false, fault }),
         (Thing::Message(id), Some(fault)) => act(player, &[Input::Message(id, fault)]),
         // The pressed message has already left the stage, so it gets no menu.
         (Thing::Message(id), None) if scene.messages.iter().all(|message| message.id != id) => {}

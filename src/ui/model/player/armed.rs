@@ -1,11 +1,10 @@
 //! A fault that waits for the next message on a link. While one is armed, the run advances in such short stretches that no
 //! message on that link can be both sent and delivered within one.
 
-use super::{Command, RunPlayer};
+use super::RunPlayer;
 use crate::session::Advance;
 use crate::sim::{Latency, MessageId, Micros};
-use crate::ui::model::act::Act;
-use crate::ui::model::free_play_act::Awaited;
+use crate::ui::model::command::{ArmedFault, Command};
 use kit::session::Playable;
 
 /// How long a frame may look for the message.
@@ -26,13 +25,13 @@ pub fn trigger(player: &mut RunPlayer, min_ppm: u32) -> bool {
         run.on_its_way(*id).is_some_and(|ppm| ppm >= min_ppm || run.status().now >= *last_at)
     });
     let Some(fault) = due.and_then(|(id, _)| player.sandbox.trigger_armed_fault(id)) else { return false };
-    player.command(Command::Act(Act::Inject(vec![fault])));
+    player.command(Command::Inject(vec![fault]));
     true
 }
 
 /// How far the run can go before a message could pass the armed fault.
 pub fn safe_until(player: &mut RunPlayer) -> Micros {
-    let Some(Awaited { from, to, .. }) = player.sandbox.armed_fault() else { return Micros::MAX };
+    let Some(ArmedFault { from, to, .. }) = player.sandbox.armed_fault() else { return Micros::MAX };
     let awaited_until = awaited(player).map(|(_, last_at)| last_at);
     let run = player.run.borrow();
     let least_latency = |from, to| match run.link_settings(from, to).map(|link| link.latency) {

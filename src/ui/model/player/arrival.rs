@@ -4,11 +4,12 @@
 use super::origin::Origin;
 use super::outbox::NoticeKind;
 use super::presenter::Presenter;
-use super::{Ask, Command, LessonModel, PageKind, Platform, RunPlayer, playground, switching};
+use super::{LessonModel, PageKind, Platform, RunPlayer, playground, switching};
 use crate::homework::course::Part;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{Opening, practice, stories};
 use crate::session::{Params, Session, asked_rule};
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Modes, PRACTICE_TAB, READING_TAB};
 use crate::ui::model::route::{CARD, LessonRoute, PRACTICE, READ, asked, asked_story, asks_playground};
 use crate::ui::model::stories::task_params;
@@ -95,7 +96,7 @@ impl LessonModel {
         // The tab *Practice* is in the address for as long as it is open, so this holds after a reload too.
         if asked(address, PRACTICE).is_some() && !route.embed {
             if practice::IDS.contains(&&*route.id) {
-                return self.command(Command::Ask(Ask::Tab(PRACTICE_TAB)));
+                return self.command(Command::ShowTab(PRACTICE_TAB));
             }
             player.outbox.notify(NoticeKind::Info, player.strings().actions().no_practice);
         }
@@ -108,7 +109,7 @@ impl LessonModel {
         if !route.embed {
             self.presenter.join_lecture(player, address);
             if asked(address, READ).is_some() {
-                self.command(Command::Ask(Ask::Tab(READING_TAB)));
+                self.command(Command::ShowTab(READING_TAB));
             }
         }
     }

@@ -7,7 +7,7 @@ use crate::scene::{Scene, Vital};
 use crate::session::Session;
 use crate::sim::{MessageFault, Micros, NodeId};
 use crate::strings::PlayStrings;
-use crate::ui::model::free_play_act::Awaited;
+use crate::ui::model::command::ArmedFault;
 use crate::ui::model::modes::Authorship;
 use kit::board::{Flag, FlagKind, Marks, Remedy};
 use kit::session::playground::{
@@ -163,7 +163,7 @@ impl ActExplanation {
         scene: &Scene,
         is_visible: bool,
         remedies: Vec<Remedy>,
-        armed: Option<Awaited>,
+        armed: Option<ArmedFault>,
         lang: Lang,
     ) {
         let strings = PlayStrings::of(lang);

@@ -1,19 +1,17 @@
 //! The model of a lesson's page. It handles the commands that move through the lesson (tabs, *Continue*, *Back* and
 //! presenter mode), and passes all others on to its [`RunPlayer`].
 //!
-//! An [`Act`] is any press or key, not only a fault or a request. Three of them move forward: `Continue` is the story's
-//! button, `Onward` is the space key, which also pauses, and `GoOn` is the button that resumes after a violation.
 //! [`RunPlayer::refresh`] says why some commands refresh halfway.
 
 use super::clock::{Resume, Target};
-use super::command::dispatch;
+use super::dispatch::dispatch;
 use super::outbox::Focus;
 use super::overlays::Overlay;
 use super::playground::{self, ClickerStep, WITH_SAFEGUARD, WITHOUT_SAFEGUARD};
 use super::presenter::Presenter;
 use super::questions::NO_OPTION;
-use super::{Ask, Command, PageKind, RunPlayer, acts, cards, frames, seeking, story, switching};
-use crate::ui::model::act::Act;
+use super::{PageKind, RunPlayer, acts, cards, frames, seeking, story, switching};
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::{MEASURE_TAB, PLAY_TAB, PRACTICE_TAB, READING_TAB, STORY_TAB, hides_stage};
 use crate::ui::model::onward::{Next, Question, Situation};
 
@@ -40,12 +38,11 @@ impl LessonModel {
         self.player.outbox.before_command(&command);
         self.uncover_stage_for(&command);
         // The speed slider sends many commands, and a playing run is refreshed by its frames anyway.
-        let needs_refresh = !(matches!(command, Command::Act(Act::Speed(_))) && self.player.clock.is_running());
-        match command {
-            Command::Act(act) if self.player.modes.is_autoplay() => self.act_during_autoplay(act),
-            Command::Act(act) => self.act(act),
-            Command::Ask(ask) => self.navigate(ask),
-            other => dispatch(&mut self.player, other),
+        let needs_refresh = !(matches!(command, Command::SetSpeed(_)) && self.player.clock.is_running());
+        if self.player.modes.is_autoplay() {
+            self.handle_during_autoplay(command);
+        } else {
+            self.handle(command);
         }
         if needs_refresh {
             self.player.refresh();
@@ -54,15 +51,16 @@ impl LessonModel {
 
     /// Leaves a lecture's slide or a tab that hides the stage, if the command needs the stage.
     fn uncover_stage_for(&mut self, command: &Command) {
-        use Act::{Inside, Presenter, Questions, Share, Step, StepBack, Stops, Story};
-        if matches!(command, Command::Play(_) | Command::Act(Step | StepBack | Inside | Story | Presenter)) {
+        use Command::*;
+        let leaves_slide = matches!(command, Step | StepBack | ToggleInspector | ToggleColumn | TogglePresenter);
+        if leaves_slide || command.is_for_free_play() {
             self.presenter.leave_slide();
         }
         let needs_stage = match command {
-            Command::Act(Share | Questions(_) | Stops(_)) => false,
-            Command::Act(Presenter | Act::Code) if self.player.modes.tab() == PRACTICE_TAB => false,
-            Command::Act(_) | Command::Request(_) => command.works_with_run(),
-            _ => false,
+            Share | SetAskQuestions(_) | SetStopAtViolations(_) => false,
+            ShowCard(_) | ReplayCard | ChooseInTray(_) | PressInFlightRow(..) => false,
+            TogglePresenter | ShowQrCode if self.player.modes.tab() == PRACTICE_TAB => false,
+            _ => command.works_with_run() && !command.is_for_free_play(),
         };
         if needs_stage && hides_stage(self.player.modes.tab()) {
             let tab = if self.player.is_free() { PLAY_TAB } else { STORY_TAB };
@@ -72,18 +70,20 @@ impl LessonModel {
     }
 
     /// *Continue* ends autoplay with a fresh run for the story. Stepping or seeking makes the run the learner's own.
-    fn act_during_autoplay(&mut self, act: Act) {
-        use Act::{Continue, GoOn, NextInteresting, Onward, Seek, SeekTime, Speed, Step, StepBack};
-        if matches!(act, Continue | GoOn) || matches!(act, Onward) && !self.player.clock.is_running() {
+    fn handle_during_autoplay(&mut self, command: Command) {
+        use Command::*;
+        if matches!(command, Continue | Resume)
+            || matches!(command, ContinueOrTogglePlay) && !self.player.clock.is_running()
+        {
             self.start_story();
             // If the new run is already at its first card, stay there so that the learner can read it.
             if cards::latest(&self.player).is_some() {
                 return self.player.outbox.focus(Focus::ContinueButton);
             }
-        } else if matches!(act, Step | StepBack | NextInteresting | Seek(_) | SeekTime(_) | Speed(_)) {
+        } else if matches!(command, Step | StepBack | GoToNextEvent | SeekStep(_) | SeekTime(_) | SetSpeed(_)) {
             switching::take_over(&mut self.player);
         }
-        self.act(act);
+        self.handle(command);
     }
 
     /// Ends autoplay, if it is active, by starting a fresh run for the story.
@@ -94,33 +94,44 @@ impl LessonModel {
         self.player.refresh();
     }
 
-    fn act(&mut self, act: Act) {
-        if let Some(next) = self.situation().decide(&act) {
+    fn handle(&mut self, command: Command) {
+        if let Some(next) = self.situation().decide(&command) {
             // The violation's card has the focus, and is about to disappear.
-            if matches!(act, Act::GoOn | Act::Onward) && self.player.snapshot.violation.is_some() {
+            let resumes = matches!(command, Command::Resume | Command::ContinueOrTogglePlay);
+            if resumes && self.player.snapshot.violation.is_some() {
                 self.player.outbox.focus(Focus::ContinueOrRunButton);
             }
             return self.carry_out(next);
         }
         let player = &mut self.player;
-        match act {
-            Act::PassQuestion if player.snapshot.question.is_none() && player.questions.guess().is_some() => {
+        match command {
+            Command::DismissQuestion if player.snapshot.question.is_none() && player.questions.guess().is_some() => {
                 player.questions.drop_guess();
                 player.outbox.focus(Focus::PlayTab);
             }
-            Act::PassQuestion => self.pass_question(),
-            Act::Repair => {
+            Command::DismissQuestion => self.pass_question(),
+            Command::RepairAndContinue => {
                 let repairs = (player.platform.repairs)(&**player.run.borrow());
                 acts::inject(player, &repairs);
                 player.refresh();
                 self.carry_out(self.situation().next_in_story());
             }
-            Act::Presenter if player.page == PageKind::Lesson => player.present(!player.panels.is_presenting()),
-            Act::Quiz => {
+            Command::TogglePresenter if player.page == PageKind::Lesson => {
+                player.present(!player.panels.is_presenting())
+            }
+            Command::OpenQuiz => {
                 player.request_all_prose();
                 acts::open(player, Overlay::Quiz);
             }
-            other => dispatch(player, Command::Act(other)),
+            Command::ShowTab(tab) => self.show_tab(tab),
+            Command::ShowCard(index) => self.show_card(index),
+            Command::ReplayCard => {
+                story::go_to_card(player, story::previous_card_step(player).unwrap_or(0));
+                player.refresh();
+                story::play_to_next_card(player);
+            }
+            Command::ReplayWithout => story::start_replay_without(player),
+            other => dispatch(player, other),
         }
     }
 
@@ -171,7 +182,7 @@ impl LessonModel {
                 presenter.go_to_next_story(player)
             }
             Next::AfterSummary => playground::open(player),
-            Next::BackToStory if player.panels.is_presenting() => self.navigate(Ask::Tab(STORY_TAB)),
+            Next::BackToStory if player.panels.is_presenting() => self.show_tab(STORY_TAB),
             Next::BackToStory => {}
             Next::CardBefore => match story::previous_card_step(player) {
                 Some(step) => story::go_to_card(player, step),
@@ -220,26 +231,18 @@ impl LessonModel {
         }
     }
 
-    fn navigate(&mut self, ask: Ask) {
+    fn show_tab(&mut self, tab: &'static str) {
         let player = &mut self.player;
-        if matches!(ask, Ask::Tab(tab) if tab != PLAY_TAB) {
+        if tab != PLAY_TAB {
             player.request_all_prose();
         }
-        match ask {
-            Ask::Tab(MEASURE_TAB) => {
+        match tab {
+            MEASURE_TAB => {
                 player.panels.show_measurements();
                 player.outbox.focus(Focus::Measurements);
             }
-            Ask::Tab(tab) if hides_stage(tab) => self.show_tab_without_stage(tab),
-            Ask::Tab(tab) => switching::show_tab(player, tab),
-            Ask::Turn(index) => self.show_card(index),
-            // Plays from the previous card to this one again.
-            Ask::Again => {
-                story::go_to_card(player, story::previous_card_step(player).unwrap_or(0));
-                player.refresh();
-                story::play_to_next_card(player);
-            }
-            Ask::Without => story::start_replay_without(player),
+            _ if hides_stage(tab) => self.show_tab_without_stage(tab),
+            _ => switching::show_tab(player, tab),
         }
     }
 

@@ -10,7 +10,7 @@ mod armed;
 pub mod arrival;
 pub mod cards;
 pub mod clock;
-mod command;
+mod dispatch;
 pub mod explanation;
 mod frames;
 mod lesson;
@@ -33,7 +33,6 @@ mod switching;
 mod tests;
 pub mod violation;
 
-pub use command::{Ask, Command};
 pub use lesson::LessonModel;
 pub use platform::Platform;
 pub use snapshot::Snapshot;

@@ -1,9 +1,9 @@
 //! The player's output besides the snapshot: notices, announcements for screen readers, and effects for the browser.
 
-use super::Command;
 use crate::i18n::{Lang, Text, fill};
 use crate::session::BranchInfo;
 use crate::strings::Strings;
+use crate::ui::model::command::Command;
 
 const NOTICES_MAX: usize = 4;
 

@@ -3,8 +3,8 @@
 use super::RunId;
 use crate::scene::Scene;
 use crate::sim::{MessageId, NodeId};
-use crate::ui::model::act::Thing;
 use crate::ui::model::partition::PartitionDraft;
+use crate::ui::model::thing::Thing;
 
 /// A menu or a dialog.
 #[derive(Clone, PartialEq, Debug)]

@@ -2,7 +2,7 @@
 
 use crate::scene::{Scene, SceneMessage};
 use crate::sim::{Input, MessageId, Micros};
-use crate::ui::model::free_play_act::Awaited;
+use crate::ui::model::command::ArmedFault;
 use crate::ui::model::stage_tool::StageTool;
 use std::ops::Range;
 
@@ -14,7 +14,7 @@ pub struct Sandbox {
     last_act_hit_message: bool,
     /// A fault that waits for the next message on a link, and the highest message id on the stage when it was armed.
     /// Only a message with a higher id triggers the fault.
-    armed: Option<(Awaited, Option<MessageId>)>,
+    armed: Option<(ArmedFault, Option<MessageId>)>,
     /// The step and the time of each press of *Skip* in a task since the last act. *Undo* returns to them.
     skips: Vec<(u32, Micros)>,
     /// The id of the task that the learner works on.
@@ -40,7 +40,7 @@ impl Sandbox {
         self.shows_tool_hint
     }
 
-    pub fn armed_fault(&self) -> Option<Awaited> {
+    pub fn armed_fault(&self) -> Option<ArmedFault> {
         self.armed.map(|(awaited, _)| awaited)
     }
 
@@ -80,7 +80,7 @@ impl Sandbox {
     }
 
     /// Arms a fault, or disarms it if it is armed already.
-    pub fn toggle_armed_fault(&mut self, awaited: Awaited, scene: &Scene) {
+    pub fn toggle_armed_fault(&mut self, awaited: ArmedFault, scene: &Scene) {
         self.armed = (self.armed_fault() != Some(awaited)).then_some((awaited, newest_message(scene)));
     }
 
@@ -89,7 +89,7 @@ impl Sandbox {
     /// A rewind brings lower ids back. No message in flight has a higher id than one that is still to be sent, so the
     /// remembered id is lowered to the highest in flight.
     pub fn awaited_message<'a>(&mut self, scene: &'a Scene) -> Option<&'a SceneMessage> {
-        let (Awaited { from, to, is_one_way, .. }, newest) = self.armed.as_mut()?;
+        let (ArmedFault { from, to, is_one_way, .. }, newest) = self.armed.as_mut()?;
         *newest = newest_message(scene).min(*newest);
         scene.messages.iter().find(|message| {
             let ends = (message.from, message.to);

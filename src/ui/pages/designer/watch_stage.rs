@@ -11,9 +11,9 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::focus::{bring, find};
 use crate::ui::lesson_page::driver::{Driver, Msg};
 use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
-use crate::ui::model::player::{Command, PageKind, RunPlayer};
+use crate::ui::model::player::{PageKind, RunPlayer};
 use crate::ui::model::route::DESIGN;
 use crate::ui::model::run::OpenedRun;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -88,7 +88,7 @@ impl Component for WatchStage {
             pauses_at_last_sentence: false,
         };
         stage.player.set_interruptions(false, false);
-        Component::update(&mut stage, ctx, Msg::Command(Command::Act(Act::Replay)));
+        Component::update(&mut stage, ctx, Msg::Command(Command::ReplaySharedRun));
         stage
     }
 
@@ -101,15 +101,15 @@ impl Component for WatchStage {
         }
         let mut must_render = false;
         match msg {
-            Msg::Command(Command::Act(Act::Replay)) => self.play_from(*start),
-            Msg::Command(Command::Act(Act::SeekTime(Micros::END))) => self.go_to_verdict(),
+            Msg::Command(Command::ReplaySharedRun) => self.play_from(*start),
+            Msg::Command(Command::SeekTime(Micros::END)) => self.go_to_verdict(),
             other => must_render = self.driver.update(&mut self.player, other),
         }
         if self.is_on_main_branch() {
             self.follow(sentences);
         }
         if was_before_end && self.now() >= self.original_end && self.player.clock().is_running() {
-            self.act(Act::SeekTime(self.original_end));
+            self.command(Command::SeekTime(self.original_end));
         }
         if self.ownership != self.current_ownership() {
             self.ownership = self.current_ownership();
@@ -132,7 +132,8 @@ impl Component for WatchStage {
             shown.iter_mut().filter(|_| !are_known).for_each(|lamp| lamp.is_lit = None);
         }
         let overview = props.overview.as_ref().filter(|_| self.is_on_main_branch() && self.now() <= self.original_end);
-        let overview = overview.map(|draw| draw.emit((view.lang, self.now(), view.on.act.reform(Act::SeekTime))));
+        let overview =
+            overview.map(|draw| draw.emit((view.lang, self.now(), view.on.command.reform(Command::SeekTime))));
         html! {
             <>
                 <div class="watching__column" tabindex="-1">
@@ -176,27 +177,27 @@ impl WatchStage {
         }
     }
 
-    fn act(&mut self, act: Act) {
-        self.driver.command(&mut self.player, act);
+    fn command(&mut self, command: Command) {
+        self.driver.command(&mut self.player, command);
     }
 
     fn play_from(&mut self, step: u32) {
-        self.act(Act::Branch(0));
-        self.act(Act::Seek(step));
+        self.command(Command::ShowBranch(0));
+        self.command(Command::SeekStep(step));
         self.pauses_at_last_sentence = true;
         if !reduced_motion() {
-            self.act(Act::GoOn);
+            self.command(Command::Resume);
         }
     }
 
     /// Goes to the time at which the original was judged. The learner's own run has to be played there first.
     fn go_to_verdict(&mut self) {
         if self.ownership == Ownership::Original {
-            self.act(Act::Branch(0));
-            return self.act(Act::SeekTime(self.original_end));
+            self.command(Command::ShowBranch(0));
+            return self.command(Command::SeekTime(self.original_end));
         }
         let ended = self.player.run().borrow_mut().advance(self.original_end, u32::MAX);
-        self.act(Act::SeekTime(self.now()));
+        self.command(Command::SeekTime(self.now()));
         if ended == Advance::Limit {
             self.player.stop(ended);
         }
@@ -219,7 +220,7 @@ impl WatchStage {
         if let Some(last) = sentences.last().filter(|last| self.pauses_at_last_sentence && last.step <= step) {
             self.pauses_at_last_sentence = false;
             if self.player.clock().is_running() {
-                self.act(Act::Seek(last.step));
+                self.command(Command::SeekStep(last.step));
             }
         }
         let past = sentences.iter().take_while(|sentence| sentence.step <= step).count();
@@ -234,7 +235,7 @@ fn commentary(view: &View, props: &Props, sentences_past: usize) -> Html {
     let items = (1..).zip(&*props.sentences).map(|(number, sentence): (usize, _)| html! {
         <li>
             <button type="button" class={classes!("told", (number > sentences_past).then_some("told--ahead"))}
-                aria-current={(number == sentences_past).then_some("step")} onclick={view.send(Act::Seek(sentence.step))}>
+                aria-current={(number == sentences_past).then_some("step")} onclick={view.send(Command::SeekStep(sentence.step))}>
                 <b>{ number }</b>
                 <span>{ sentence.words.get(view.lang) }{ " " }<small>{ sentence.at.to_string() }</small></span>
             </button>
@@ -252,14 +253,14 @@ fn commentary(view: &View, props: &Props, sentences_past: usize) -> Html {
 fn buttons(view: &View) -> Html {
     html! {
         <div class="watching__buttons">
-            <button type="button" class="btn" data-role="watch-again" onclick={view.send(Act::Replay)}>
+            <button type="button" class="btn" data-role="watch-again" onclick={view.send(Command::ReplaySharedRun)}>
                 { icon(Sign::Restart) }{ view.lang.pick("Watch again", "再看一遍") }
             </button>
-            <button type="button" class="btn" data-role="to-verdict" onclick={view.send(Act::SeekTime(Micros::END))}>
+            <button type="button" class="btn" data-role="to-verdict" onclick={view.send(Command::SeekTime(Micros::END))}>
                 { icon(Sign::Next) }{ view.lang.pick("To the verdict", "跳到结局") }
             </button>
             <button type="button" class="btn btn--icon" aria-label={view.strings.share} title={view.strings.share}
-                onclick={view.send(Act::Share)}>{ icon(Sign::Share) }</button>
+                onclick={view.send(Command::Share)}>{ icon(Sign::Share) }</button>
         </div>
     }
 }

@@ -10,10 +10,10 @@ use crate::ui::lesson_page::remote::Remote;
 use crate::ui::lesson_page::views::presenter::{STYLE, icon_button};
 use crate::ui::lesson_page::views::slides::slide;
 use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip, warnings};
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::my_story::{Moment, Phase, Position, Story, leads_to};
-use crate::ui::model::player::{Ask, Command, PageKind, RunPlayer};
+use crate::ui::model::player::{PageKind, RunPlayer};
 use crate::ui::model::run::{OpenedRun, RunCell, cell};
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::session::Playable;
@@ -68,14 +68,14 @@ impl Component for Presentation {
         let Msg::Command(command) = &msg else { return self.driver.update(&mut self.player, msg) };
         let here = self.position;
         match command {
-            Command::Act(Act::Continue | Act::Onward) if self.is_at_moment(props) => {
+            Command::Continue | Command::ContinueOrTogglePlay if self.is_at_moment(props) => {
                 self.show(here.next(&props.story), props)
             }
-            Command::Act(Act::StoryBack) if !self.player.is_free() => self.show(here.previous(&props.story), props),
+            Command::Back if !self.player.is_free() => self.show(here.previous(&props.story), props),
             // This ends an animation, or comes back from the presenter's own acts.
-            Command::Act(Act::Continue | Act::StoryBack) | Command::Ask(Ask::Tab(_)) => self.show(here, props),
-            Command::Act(Act::Rerun) => self.show(Position::Opening, props),
-            Command::Act(Act::Presenter) => toggle_full_screen(),
+            Command::Continue | Command::Back | Command::ShowTab(_) => self.show(here, props),
+            Command::Restart => self.show(Position::Opening, props),
+            Command::TogglePresenter => toggle_full_screen(),
             _ => return self.driver.update(&mut self.player, msg),
         }
         true
@@ -106,7 +106,7 @@ impl Component for Presentation {
                 <div class="hall__slides" aria-live="polite">{ self.slide(view, props) }</div>
                 { self.buttons(view, props) }{ layout::overlays(view) }
                 <Sheet css={STYLE} />
-                <Remote on={&view.on.act} />
+                <Remote on={&view.on.command} />
                 <Awake full_screen={props.is_own} />
             </>
         }
@@ -179,12 +179,12 @@ impl Presentation {
                 let lessons = story.lessons().into_iter().filter_map(chunks::opening);
                 let titles = Vec::from_iter(lessons.map(|lesson| lesson.about.title.get(view.lang))).join(" · ");
                 let content = html! { if !is_own { <p class="quiet">{ strings.by_sharer }</p> } };
-                Some(slide(&titles, story.name(), content, view.strings.story_continue, view.send(Act::Continue)))
+                Some(slide(&titles, story.name(), content, view.strings.story_continue, view.send(Command::Continue)))
             }
             Position::Closing => {
                 let titles = story.moments.iter().map(|moment| html! { <li>{ &moment.title }</li> });
                 let content = html! { <div class="prose"><ol class="hall__topics">{ for titles }</ol></div> };
-                Some(slide(strings.end, story.name(), content, view.strings.story_again, view.send(Act::Rerun)))
+                Some(slide(strings.end, story.name(), content, view.strings.story_again, view.send(Command::Restart)))
             }
         }
     }
@@ -203,11 +203,11 @@ impl Presentation {
                 } else if let Some(on_copy) = &props.on_copy {
                     <button type="button" class="btn" onclick={on_copy}>{ strings.copy }</button>
                 }
-                { icon_button(view, view.strings.story_back, "Page Up", "back", Act::StoryBack, Sign::Backward) }
-                <button type="button" class="btn btn--primary" data-role="onward" onclick={view.send(Act::Continue)}
+                { icon_button(view, view.strings.story_back, "Page Up", "back", Command::Back, Sign::Backward) }
+                <button type="button" class="btn btn--primary" data-role="onward" onclick={view.send(Command::Continue)}
                     aria-disabled={(self.position == Position::Closing).to_string()}>{ next }</button>
-                { icon_button(view, view.strings.inspector_open, "I", "look", Act::Inside, Sign::Inside) }
-                { icon_button(view, strings.full_screen, "P", "full-screen", Act::Presenter, Sign::Presenter) }
+                { icon_button(view, view.strings.inspector_open, "I", "look", Command::ToggleInspector, Sign::Inside) }
+                { icon_button(view, strings.full_screen, "P", "full-screen", Command::TogglePresenter, Sign::Presenter) }
                 <a class="btn btn--icon" href={props.exit.clone()} title={leave} aria-label={leave}>{ icon(Sign::Close) }</a>
             </div>
         }

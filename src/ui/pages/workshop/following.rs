@@ -7,7 +7,7 @@ use super::run_stage::Moment;
 use crate::i18n::Lang;
 use crate::ui::browser::deferred::{Slice, next_task};
 use crate::ui::inspector::state::Footnote;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::renumbering::Renumbering;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -110,10 +110,10 @@ impl Controller {
         let step = visit.step.unwrap_or(moment.step);
         following.asked = visit.line.map(|line| (line, step, visit.attention));
         if step != moment.step || moment.is_playing {
-            moment.act.emit(Act::Seek(step));
+            moment.on.emit(Command::SeekStep(step));
         }
         if moment.has_inspector && visit.view.is_some() {
-            moment.act.emit(Act::Inside);
+            moment.on.emit(Command::ToggleInspector);
         }
     }
 
@@ -122,8 +122,8 @@ impl Controller {
             return;
         };
         if !self.debugging(Lang::default()).is_some_and(|it| it.has_sides()) {
-            self.moment.act.emit(Act::Seek(step));
-            return self.moment.act.emit(Act::Why(record));
+            self.moment.on.emit(Command::SeekStep(step));
+            return self.moment.on.emit(Command::ShowCauses(record));
         }
         self.following.is_tall = true;
         self.visit(Visit { step: Some(step), view: Some(View::Why), ..Visit::default() });

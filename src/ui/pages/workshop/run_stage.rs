@@ -8,13 +8,14 @@ use crate::sim::{MessageId, Micros, RecordId};
 use crate::ui::browser::animation::reduced_motion;
 use crate::ui::lesson_page::driver::{Driver, Msg};
 use crate::ui::lesson_page::views::{dock, inspector, layout, play_panel, stage, strip};
-use crate::ui::model::act::{Act, Thing};
+use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::player::clock::Target;
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::player::violation::FailedProperty;
 use crate::ui::model::player::{PageKind, RunId, RunPlayer};
 use crate::ui::model::run::OpenedRun;
+use crate::ui::model::thing::Thing;
 use yew::prelude::*;
 
 /// A replay takes about so many seconds, unless the usual speed is quicker.
@@ -46,7 +47,7 @@ pub struct Moment {
     /// See [`first_broken`].
     pub broken: Option<(&'static str, Text)>,
     /// Sends a command to the run.
-    pub act: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 /// The id of the property that was violated first, and what happened.
@@ -87,12 +88,12 @@ impl Component for RunStage {
         let end = player.snapshot().status.clone();
         let failure = player.snapshot().violation.clone().map(|violation| (end.step, violation));
         if ctx.props().start == Start::Playing && failure.is_none() {
-            driver.command(&mut player, Act::GoOn);
+            driver.command(&mut player, Command::Resume);
         } else if ctx.props().start == Start::Replaying && !reduced_motion() && end.now > Micros::ZERO {
             let busy_ms = end.now.as_ms().min(u64::from(end.step) * STEP_MS);
-            driver.command(&mut player, Act::Seek(0));
+            driver.command(&mut player, Command::SeekStep(0));
             player.replay_to(end.step, end.now, Some((busy_ms / REPLAY_S).min(1_000) as u32));
-            driver.command(&mut player, Act::GoOn);
+            driver.command(&mut player, Command::Resume);
         }
         let mut stage = Self { player, driver, failure, picked: None };
         ctx.props().on_moment.emit(stage.moment());
@@ -153,7 +154,7 @@ impl RunStage {
             picked: self.picked.map(|(_, message)| message),
             failure: here.or(ahead.map(|(step, violation)| (*step, violation.record))),
             broken: first_broken(&snapshot.properties),
-            act: self.driver.callbacks().act.clone(),
+            on: self.driver.callbacks().command.clone(),
         }
     }
 }

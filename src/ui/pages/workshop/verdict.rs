@@ -7,7 +7,7 @@ use super::view::button;
 use super::worker_pool::Check;
 use crate::i18n::{Lang, Text, say};
 use crate::strings::Strings;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, RUNS_DEFAULT, Report};
 use yew::prelude::*;
@@ -69,7 +69,7 @@ impl Controller {
                 }
                 if self.staged.is_some() {
                     <button type="button" class="btn btn--quiet btn--icon" data-role="share" aria-label={strings.share} title={strings.share}
-                        onclick={self.moment.act.reform(|_| Act::Share)}>{ icon(Sign::Share) }</button>
+                        onclick={self.moment.on.reform(|_| Command::Share)}>{ icon(Sign::Share) }</button>
                 }
             </div>
         }

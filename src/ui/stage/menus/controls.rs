@@ -6,8 +6,7 @@ use super::words;
 use crate::i18n::Lang;
 use crate::sim::{Input, NodeId};
 use crate::strings::TrayStrings;
-use crate::ui::model::free_play_act::PlayAct;
-use crate::ui::model::player::overlays::Overlay;
+use crate::ui::model::command::Command;
 use crate::ui::model::requests::around_number;
 use crate::ui::model::run::OpenedRun;
 use crate::ui::stage::Pick;
@@ -24,11 +23,9 @@ const SERIES_MIN: usize = 3;
 /// The run that is acted on, and where the reader's choices go.
 #[derive(Clone, PartialEq)]
 pub struct Acting {
-    pub on_open: Callback<Overlay>,
+    pub on: Callback<Command>,
+    /// Injects inputs. A menu may wrap it, for example to change only one direction of a link.
     pub on_inputs: Callback<Vec<Input>>,
-    pub on_play: Callback<PlayAct>,
-    /// Begins a partition with these nodes on one side.
-    pub on_side: Callback<Vec<NodeId>>,
     pub on_point: Callback<Option<Pick>>,
     /// The reader has left a thing without an act.
     pub on_close: Callback<()>,
@@ -52,6 +49,11 @@ impl Acting {
 
     pub(super) fn name(&self, id: NodeId) -> String {
         super::model::name(&self.staging.scene, id)
+    }
+
+    /// A click handler that sends `command`.
+    pub(super) fn send(&self, command: Command) -> Callback<MouseEvent> {
+        self.on.reform(move |_| command.clone())
     }
 
     pub(super) fn press(&self, inputs: Vec<Input>) -> Callback<MouseEvent> {
@@ -81,7 +83,7 @@ impl Acting {
     fn cut_off(&self, id: NodeId) -> Html {
         let side = with_own_clients(&**self.run.0.borrow(), &self.staging.scene, id);
         html! {
-            <button key="cut-off" type="button" class="btn quick" onclick={self.on_side.reform(move |_| side.clone())}>
+            <button key="cut-off" type="button" class="btn quick" onclick={self.send(Command::SetPartitionSide(side))}>
                 { strokes(PARTED) }{ self.strings().cut_off }
             </button>
         }

@@ -6,7 +6,7 @@ use super::model::Kind;
 use super::words;
 use crate::i18n::{Text, fill};
 use crate::sim::{Input, LinkTo, MessageFault, NodeId};
-use crate::ui::model::free_play_act::{Awaited, PlayAct};
+use crate::ui::model::command::{ArmedFault, Command};
 use crate::ui::model::stage_tool::DELAY;
 use crate::ui::stage::Pick;
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub fn LinkActs(Props { acting, a, b }: &Props) -> Html {
         }
     };
     let next = |label: &'static Text, fault| {
-        let press = acting.on_play.reform(move |_| PlayAct::Await(Awaited { from, to, is_one_way, fault }));
+        let press = acting.on.reform(move |_| Command::ToggleArmedFault(ArmedFault { from, to, is_one_way, fault }));
         let label = label.get(lang);
         html! { <button type="button" class="btn" aria-label={fill(strings.on_next, &[label])} onclick={press}>{ label }</button> }
     };

@@ -5,7 +5,7 @@ use super::panel::Panel;
 use super::words;
 use crate::i18n::fill;
 use crate::sim::NodeId;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::partition::{Options, PartitionDraft};
 use crate::ui::stage::Pick;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub(in crate::ui) fn partition_panel(acting: &Acting, draft: &PartitionDraft, on
     let option = |words: &str, field: fn(&mut Options) -> &mut bool| {
         let mut changed = options;
         *field(&mut changed) ^= true;
-        check(words, !*field(&mut changed), acting.on_play.reform(move |_| PlayAct::PartitionOptions(changed)))
+        check(words, !*field(&mut changed), acting.on.reform(move |_| Command::SetPartitionOptions(changed)))
     };
     let names = |side: &[NodeId]| match side.len() {
         ..=NAMES_MAX => side.iter().map(|id| acting.name(*id)).collect::<Vec<_>>().join(lang.pick(", ", "、")),

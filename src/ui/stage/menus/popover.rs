@@ -7,7 +7,7 @@ use super::words;
 use crate::scene::decimal;
 use crate::strings::PlayStrings;
 use crate::ui::browser::focus::focus;
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::stage::{Pick, element_of};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -58,7 +58,7 @@ pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
             { rest }
             if let (Pick::Node(node), true) = (*pick, acting.offers_see_as) {
                 <div class="menu__group">
-                    <button type="button" class="btn" data-role="see-as" onclick={acting.on_play.reform(move |_| PlayAct::SeeAs(Some(node)))}>
+                    <button type="button" class="btn" data-role="see-as" onclick={acting.on.reform(move |_| Command::SeeAsNode(Some(node)))}>
                         { PlayStrings::of(acting.lang).see_as }
                     </button>
                 </div>

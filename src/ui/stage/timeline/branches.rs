@@ -4,7 +4,7 @@ use crate::i18n::fill;
 use crate::session::BranchInfo;
 use crate::strings::Strings;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 pub use crate::ui::model::player::outbox::branch_name;
 use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::HtmlInputElement;
@@ -15,8 +15,8 @@ use yew::prelude::*;
 pub struct NameProps {
     /// The branch.
     pub branch: BranchInfo,
-    /// Called with the requested act.
-    pub on_act: Callback<Act>,
+    /// Called with the command to show or rename the branch.
+    pub on: Callback<Command>,
 }
 
 /// The name of a branch: shows it when pressed; renamed in place.
@@ -38,11 +38,11 @@ pub fn BranchName(props: &NameProps) -> Html {
         move |_: MouseEvent| editing.set(true)
     };
     let done = {
-        let (editing, field, on_act) = (editing.setter(), field.clone(), props.on_act.clone());
+        let (editing, field, on) = (editing.setter(), field.clone(), props.on.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                on_act.emit(Act::NameBranch(id, field.value()));
+                on.emit(Command::RenameBranch(id, field.value()));
             }
             editing.set(false);
         }
@@ -58,7 +58,7 @@ pub fn BranchName(props: &NameProps) -> Html {
             </form>
         };
     }
-    let show = props.on_act.reform(move |_: MouseEvent| Act::Branch(id));
+    let show = props.on.reform(move |_: MouseEvent| Command::ShowBranch(id));
     html! {
         <div class="branch__name">
             <button type="button" class="btn btn--quiet branch__show" onclick={show}

@@ -14,7 +14,7 @@ use crate::strings::values::mark_kind;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use branches::BranchName;
 use kit::board::{Flag, within};
@@ -51,7 +51,7 @@ pub struct TimelineProps {
     /// Whether it has buttons to look closer, and a legend.
     pub zooms: bool,
     /// Called with the reader's actions.
-    pub on_act: Callback<Act>,
+    pub on: Callback<Command>,
 }
 
 impl PartialEq for TimelineProps {
@@ -107,7 +107,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 pub struct Extras {
     zoom: fn(&Strings, Window, &UseStateHandle<i32>, &Start) -> Html,
     legend: fn(&Strings, &[TimelineMark]) -> Html,
-    branch_name: fn(&BranchInfo, &Callback<Act>) -> Html,
+    branch_name: fn(&BranchInfo, &Callback<Command>) -> Html,
 }
 
 /// Filled by the chunk `actions`.
@@ -116,7 +116,7 @@ pub(in crate::ui) static EXTRAS_SLOT: Slot<Extras> = Slot::new();
 pub(crate) static EXTRAS: Extras = Extras {
     zoom: zoom_buttons,
     legend,
-    branch_name: |branch, on_act| html! { <BranchName branch={branch.clone()} {on_act} /> },
+    branch_name: |branch, on| html! { <BranchName branch={branch.clone()} {on} /> },
 };
 
 /// The stretch that is shown, and whether there is one that is less than the whole run.
@@ -175,10 +175,10 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
     let from = branch.parent.map_or(Micros::ZERO, |(_, _, at)| at);
     let span = format!("{};--end:{}", style(from), branch.known_until.0);
     let extras = EXTRAS_SLOT.get().filter(|_| props.branches.len() > 1);
-    let name = extras.map(|extras| (extras.branch_name)(branch, &props.on_act));
+    let name = extras.map(|extras| (extras.branch_name)(branch, &props.on));
     let switch = {
-        let (id, on_act) = (branch.id, props.on_act.clone());
-        move |_: MouseEvent| on_act.emit(Act::Branch(id))
+        let (id, on) = (branch.id, props.on.clone());
+        move |_: MouseEvent| on.emit(Command::ShowBranch(id))
     };
     html! {
         <li key={branch.id} class={classes!("branch", branch.current.then_some("branch--current"))}>
@@ -188,7 +188,7 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
                     <LanesView query={&props.lanes} revision={props.revision} actors={props.actors.clone()} {window}
                         flags={props.flags.clone()} now={props.status.now} />
                     <Track status={props.status.clone()} {window} marks={props.marks.clone()} {span}
-                        on_act={&props.on_act} />
+                        on={&props.on} />
                 </div>
             } else {
                 <div class="timeline__track" onclick={switch}><div class="timeline__known" ~style={span} /></div>
@@ -203,7 +203,7 @@ struct TrackProps {
     window: Stretch,
     marks: Rc<Vec<TimelineMark>>,
     span: String,
-    on_act: Callback<Act>,
+    on: Callback<Command>,
 }
 
 impl PartialEq for TrackProps {
@@ -221,10 +221,10 @@ fn Track(props: &TrackProps) -> Html {
     let dragging = use_mut_ref(|| false);
     let status = &props.status;
     let seek = {
-        let (track, window, known, on_act) = (track.clone(), props.window, status.known_until, props.on_act.clone());
+        let (track, window, known, on) = (track.clone(), props.window, status.known_until, props.on.clone());
         move |event: &PointerEvent| {
             if let Some(at) = track.cast::<Element>().map(|track| time_at(&track, event, window)) {
-                on_act.emit(Act::SeekTime(at.min(known)));
+                on.emit(Command::SeekTime(at.min(known)));
             }
         }
     };
@@ -249,12 +249,12 @@ fn Track(props: &TrackProps) -> Html {
     };
     let on_up = move |_: PointerEvent| *dragging.borrow_mut() = false;
     let on_key = {
-        let (status, marks, on_act) = (status.clone(), props.marks.clone(), props.on_act.clone());
+        let (status, marks, on) = (status.clone(), props.marks.clone(), props.on.clone());
         move |event: KeyboardEvent| {
-            if let Some(act) = key_act(&event.key(), &status, &marks) {
+            if let Some(command) = command_for_key(&event.key(), &status, &marks) {
                 event.prevent_default();
                 event.stop_propagation();
-                on_act.emit(act);
+                on.emit(command);
             }
         }
     };
@@ -283,22 +283,22 @@ fn time_at(track: &Element, event: &PointerEvent, window: Stretch) -> Micros {
 }
 
 /// The action for a key pressed on the slider: move by a step, to a mark, or to either end.
-fn key_act(key: &str, status: &Status, marks: &[TimelineMark]) -> Option<Act> {
+fn command_for_key(key: &str, status: &Status, marks: &[TimelineMark]) -> Option<Command> {
     let here = status.step;
     Some(match key {
-        "ArrowLeft" | "ArrowDown" => Act::StepBack,
-        "ArrowRight" | "ArrowUp" => Act::Seek((here + 1).min(status.steps_known)),
-        "Home" => Act::Seek(0),
-        "End" => Act::Seek(status.steps_known),
+        "ArrowLeft" | "ArrowDown" => Command::StepBack,
+        "ArrowRight" | "ArrowUp" => Command::SeekStep((here + 1).min(status.steps_known)),
+        "Home" => Command::SeekStep(0),
+        "End" => Command::SeekStep(status.steps_known),
         // After a click on the slider, these still turn the cards, as a clicker expects.
         "PageUp" | "PageDown" if BY_POINTER.get() => return None,
         "PageUp" => {
             let next = marks.iter().map(|mark| mark.step + 1).find(|step| *step > here);
-            Act::Seek(next.unwrap_or(status.steps_known))
+            Command::SeekStep(next.unwrap_or(status.steps_known))
         }
         "PageDown" => {
             let before = marks.iter().rev().map(|mark| mark.step + 1).find(|step| *step < here);
-            Act::Seek(before.unwrap_or(0))
+            Command::SeekStep(before.unwrap_or(0))
         }
         _ => return None,
     })

@@ -7,13 +7,12 @@ mod scenarios;
 use super::arrival::{names_only_lesson, new_run};
 use super::outbox::Effect;
 use super::overlays::TrayChoice;
-use super::{Ask, Command, LessonModel, Platform, RunPlayer};
+use super::{LessonModel, Platform, RunPlayer};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, find, living_run, prose};
 use crate::session::{Session, repairs};
 use crate::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Target};
-use crate::ui::model::act::{Act, Thing};
-use crate::ui::model::free_play_act::{Awaited, PlayAct};
+use crate::ui::model::command::{ArmedFault, Command};
 use crate::ui::model::modes::{Arrival, Modes};
 use crate::ui::model::pace::{FRAME_MS_MAX, SPEED_MILLI_MAX};
 use crate::ui::model::player::overlays::Overlay;
@@ -21,6 +20,7 @@ use crate::ui::model::prose::Prose;
 use crate::ui::model::route::{Route, asks_playground};
 use crate::ui::model::run::cell;
 use crate::ui::model::stage_tool::StageTool;
+use crate::ui::model::thing::Thing;
 
 /// The press `wait` plays until the run pauses, but no more frames than this.
 const WAIT_FRAMES: u32 = 600;
@@ -123,32 +123,62 @@ impl Page {
 
 /// What a key or a button sends. `None` if the page does not offer it now.
 fn command_of(words: &[&'static str], player: &RunPlayer) -> Option<Command> {
+    let node = |number: &str| NodeId(number.parse().unwrap());
     Some(match *words {
-        ["tab", tab] => Command::Ask(Ask::Tab(tab)),
-        ["card", index] => Command::Ask(Ask::Turn(index.parse().unwrap())),
-        ["again"] => Command::Ask(Ask::Again),
-        ["without"] => Command::Ask(Ask::Without),
-        ["tray"] => Command::Play(PlayAct::Tray),
-        ["undo"] => Command::Play(PlayAct::Undo),
+        ["tab", tab] => Command::ShowTab(tab),
+        ["card", index] => Command::ShowCard(index.parse().unwrap()),
+        ["again"] => Command::ReplayCard,
+        ["without"] => Command::ReplayWithout,
+        ["tray"] => Command::ToggleTray,
+        ["undo"] => Command::Undo,
         ["arm", from, to] => {
-            let [from, to] = [from, to].map(|number| NodeId(number.parse().unwrap()));
-            Command::Play(PlayAct::Await(Awaited { from, to, is_one_way: false, fault: MessageFault::Drop }))
+            let [from, to] = [from, to].map(node);
+            Command::ToggleArmedFault(ArmedFault { from, to, is_one_way: false, fault: MessageFault::Drop })
         }
-        ["skip"] => Command::Play(PlayAct::Skip),
-        ["task", id] => Command::Play(PlayAct::StartTask(id)),
-        ["tool", key] => Command::Play(PlayAct::Tool(StageTool::ALL.iter().find(|(_, own)| *own == key)?.0)),
-        ["suggest", index] => Command::Play(PlayAct::Suggest(index.parse().unwrap())),
-        ["side"] => Command::Play(PlayAct::Side(1 - player.explanation.playground()?.side)),
-        ["start-again"] if player.explanation.playground().is_some() => Command::Play(PlayAct::Playground),
-        ["partition"] => Command::ChooseSide(Vec::new()),
+        ["skip"] => Command::Skip,
+        ["task", id] => Command::StartTask(id),
+        ["tool", key] => Command::ToggleTool(StageTool::ALL.iter().find(|(_, own)| *own == key)?.0),
+        ["suggest", index] => Command::FollowSuggestion(index.parse().unwrap()),
+        ["side"] => Command::ShowSide(1 - player.explanation.playground()?.side),
+        ["start-again"] if player.explanation.playground().is_some() => Command::OpenPlayground,
+        ["partition"] => Command::SetPartitionSide(Vec::new()),
         ["request"] => {
-            Command::Request(player.snapshot.main_request.clone().map(|it| Input::Request(it.node, it.request))?)
+            Command::SendRequest(player.snapshot.main_request.clone().map(|it| Input::Request(it.node, it.request))?)
         }
         ["message", id] => choose_message(player, MessageId(id.parse().unwrap()))?,
         ["first-message"] => {
             player.snapshot.staging.scene.messages.iter().find_map(|it| choose_message(player, it.id))?
         }
-        _ => Command::Act(act_of(words, player)?),
+        ["continue"] => Command::Continue,
+        ["back"] => Command::Back,
+        ["space"] => Command::ContinueOrTogglePlay,
+        ["run"] => Command::TogglePlay,
+        ["step"] => Command::Step,
+        ["step-back"] => Command::StepBack,
+        ["seek", step] => Command::SeekStep(step.parse().unwrap()),
+        ["end"] => Command::SeekStep(player.snapshot.status.steps_known),
+        ["second-back"] => Command::GoBackOneSecond,
+        ["next"] => Command::GoToNextEvent,
+        ["branch", id] => Command::ShowBranch(id.parse().unwrap()),
+        ["fastest"] => Command::SetSpeed(SPEED_MILLI_MAX),
+        ["present"] => Command::TogglePresenter,
+        ["inside"] => Command::ToggleInspector,
+        ["share"] => Command::Share,
+        ["code"] => Command::ShowQrCode,
+        ["quiz"] => Command::OpenQuiz,
+        ["close"] => Command::CloseOverlay,
+        ["restart" | "start-again"] => Command::Restart,
+        ["new-seed"] => Command::RestartWithNewSeed,
+        ["return"] => Command::ReturnToPreviousRun,
+        ["replay"] => Command::ReplaySharedRun,
+        ["repair-story"] => Command::RepairAndContinue,
+        ["questions"] => Command::SetAskQuestions(!player.questions.are_enabled()),
+        ["stops"] => Command::SetStopAtViolations(!player.stops_at_violations),
+        ["answer", option] => Command::Answer(option.parse().unwrap()),
+        ["why"] => Command::ShowCauses(player.snapshot.violation.as_ref()?.record),
+        ["menu", id] => Command::PressOnStage(Thing::Node(node(id))),
+        ["link", a, b] => Command::PressOnStage(Thing::Link(node(a), node(b))),
+        _ => Command::Inject(inputs_of(words[0], player)?),
     })
 }
 
@@ -163,42 +193,6 @@ fn choose_message(player: &RunPlayer, id: MessageId) -> Option<Command> {
     let choice = TrayChoice::Messages(vec![id], message_name(player, id)?);
     let is_chosen = *player.overlays.tray_choice()? == choice;
     Some(Command::ChooseInTray(if is_chosen { TrayChoice::Network } else { choice }))
-}
-
-fn act_of(words: &[&str], player: &RunPlayer) -> Option<Act> {
-    let node = |number: &str| NodeId(number.parse().unwrap());
-    Some(match *words {
-        ["continue"] => Act::Continue,
-        ["back"] => Act::StoryBack,
-        ["space"] => Act::Onward,
-        ["run"] => Act::TogglePlay,
-        ["step"] => Act::Step,
-        ["step-back"] => Act::StepBack,
-        ["seek", step] => Act::Seek(step.parse().unwrap()),
-        ["end"] => Act::Seek(player.snapshot.status.steps_known),
-        ["second-back"] => Act::SecondBack,
-        ["next"] => Act::NextInteresting,
-        ["branch", id] => Act::Branch(id.parse().unwrap()),
-        ["fastest"] => Act::Speed(SPEED_MILLI_MAX),
-        ["present"] => Act::Presenter,
-        ["inside"] => Act::Inside,
-        ["share"] => Act::Share,
-        ["code"] => Act::Code,
-        ["quiz"] => Act::Quiz,
-        ["close"] => Act::CloseMenus,
-        ["restart" | "start-again"] => Act::Rerun,
-        ["new-seed"] => Act::NewSeed,
-        ["return"] => Act::Return,
-        ["replay"] => Act::Replay,
-        ["repair-story"] => Act::Repair,
-        ["questions"] => Act::Questions(!player.questions.are_enabled()),
-        ["stops"] => Act::Stops(!player.stops_at_violations),
-        ["answer", option] => Act::Answer(option.parse().unwrap()),
-        ["why"] => Act::Why(player.snapshot.violation.as_ref()?.record),
-        ["menu", id] => Act::Menu(Thing::Node(node(id))),
-        ["link", a, b] => Act::Menu(Thing::Link(node(a), node(b))),
-        _ => Act::Inject(inputs_of(words[0], player)?),
-    })
 }
 
 fn inputs_of(press: &str, player: &RunPlayer) -> Option<Vec<Input>> {

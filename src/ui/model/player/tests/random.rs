@@ -5,7 +5,7 @@ use crate::i18n::Lang;
 use crate::session::script::Entry;
 use crate::sim::{MessageId, Micros};
 use crate::ui::model::cards::Way;
-use crate::ui::model::free_play_act::Awaited;
+use crate::ui::model::command::ArmedFault;
 use crate::ui::model::onward::Slide;
 use crate::ui::model::player::RunId;
 use crate::ui::model::player::clock::Resume;
@@ -61,7 +61,7 @@ struct Before {
     run_id: RunId,
     step: u32,
     acts: Vec<Entry>,
-    armed: Option<Awaited>,
+    armed: Option<ArmedFault>,
 }
 
 impl Before {
@@ -85,8 +85,9 @@ impl Before {
 
     /// Replays the steps of a press that moved the run on, and left a fault armed.
     fn assert_no_message_escaped(&self, player: &RunPlayer) {
-        let is_armed = |fault: &Awaited| player.run_id() == self.run_id && player.sandbox.armed_fault() == Some(*fault);
-        let Some(Awaited { from, to, is_one_way: false, .. }) = self.armed.filter(is_armed) else { return };
+        let is_armed =
+            |fault: &ArmedFault| player.run_id() == self.run_id && player.sandbox.armed_fault() == Some(*fault);
+        let Some(ArmedFault { from, to, is_one_way: false, .. }) = self.armed.filter(is_armed) else { return };
         let mut run = player.run.borrow().fork().unwrap();
         let mut in_flight = |step: u32| {
             run.seek(step);

@@ -12,7 +12,7 @@ pub use tracing::Tracing;
 
 use crate::i18n::{Lang, Text};
 use crate::sim::MessageId;
-use crate::ui::model::act::Act;
+use crate::ui::model::command::Command;
 use crate::ui::model::renumbering::Renumbering;
 use crate::ui::pages::workshop::run_stage::Moment;
 use crate::ui::widgets::tabs::{Tab, Tabs};
@@ -120,10 +120,10 @@ impl DebugContext {
 
     /// Opens the chain of all the events that led to the failure.
     fn on_causes(&self) -> Option<Callback<MouseEvent>> {
-        let ((step, record), act) = (self.moment.failure?, self.moment.act.clone());
+        let ((step, record), on) = (self.moment.failure?, self.moment.on.clone());
         Some(Callback::from(move |_| {
-            act.emit(Act::Seek(step));
-            act.emit(Act::Why(record));
+            on.emit(Command::SeekStep(step));
+            on.emit(Command::ShowCauses(record));
         }))
     }
 }

@@ -8,6 +8,7 @@ use crate::scene::Vital;
 use crate::sim::{Input, MessageId, NodeFault, NodeId, Target};
 use crate::strings::Strings;
 use crate::strings::values::input_error;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::stage::Pick;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -37,7 +38,7 @@ impl Parts<'_> {
         Some(html! {
             <>
                 { acting.usual_acts(&acting.menu(Pick::Node(id))?) }
-                <button type="button" class="btn" aria-haspopup="dialog" onclick={acting.on_open.reform(move |_| Overlay::Menu(Pick::Node(id)))}>
+                <button type="button" class="btn" aria-haspopup="dialog" onclick={acting.send(Command::OpenOverlay(Overlay::Menu(Pick::Node(id))))}>
                     { acting.strings().full_menu }
                 </button>
             </>
@@ -81,12 +82,12 @@ impl Parts<'_> {
         let none_cut = scene.links.iter().all(|link| !link.cut_ab && !link.cut_ba).then(|| words::NONE_CUT.get(lang));
         html! {
             <>
-                { opener(strings.actions().partition, acting.on_side.reform(|_| Vec::new())) }
+                { opener(strings.actions().partition, acting.send(Command::SetPartitionSide(Vec::new()))) }
                 { act(strings.actions().heal_all, "heal-all", vec![Input::HealAll], none_cut) }
                 { for crashes }
                 { act(words::RESTART_ALL.get(lang), "restart-all", restarts, none_down) }
-                { opener(words::LINKS_ALL.get(lang), acting.on_open.reform(|_| Overlay::LinkSettings)) }
-                { opener(strings.actions().chaos, acting.on_open.reform(|_| Overlay::Schedule)) }
+                { opener(words::LINKS_ALL.get(lang), acting.send(Command::OpenOverlay(Overlay::LinkSettings))) }
+                { opener(strings.actions().chaos, acting.send(Command::OpenOverlay(Overlay::Schedule))) }
             </>
         }
     }

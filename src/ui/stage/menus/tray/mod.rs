@@ -6,7 +6,7 @@ mod lists;
 use super::controls::Acting;
 use super::words;
 use crate::ui::browser::focus::{focus_on, is_on_page};
-use crate::ui::model::free_play_act::PlayAct;
+use crate::ui::model::command::Command;
 use crate::ui::model::player::overlays::TrayChoice;
 use crate::ui::widgets::paged::Paged;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub fn Tray(Props { acting, chosen, on_choose }: &Props) -> Html {
     let first = *use_memo((), |()| lists::named_by_task(acting));
     let (on_click, on_choose) = use_focus(chosen.clone(), on_choose);
     let on_key =
-        acting.on_play.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(PlayAct::Tray));
+        acting.on.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(Command::ToggleTray));
     let tab_button = |id: &'static str, label: String| {
         let (set, on_choose) = (tab.setter(), on_choose.clone());
         let onclick = move |_| {

@@ -1,10 +1,16 @@
-//! Requests from the components of the lesson page. Panels emit acts; the page, which owns the run, performs them.
+//! The page's `act`.
+#![allow(deprecated)]
 
-use crate::session::{EventKind, Params};
-use crate::sim::{Input, MessageId, Micros, NodeId, RecordId};
+pub use crate::ui::model::queries::{EventQuery, Window};
+pub use crate::ui::model::thing::Thing;
+
+use crate::session::Params;
+use crate::sim::{Input, Micros, RecordId};
 
 /// One thing that the reader asked for.
 #[derive(Clone, PartialEq, Debug)]
+#[doc(hidden)]
+#[deprecated(note = "the page does not use it")]
 pub enum Act {
     /// Fetch the prose outside the story, which a tab is about to show.
     MoreWords,
@@ -93,41 +99,4 @@ pub enum Act {
     Notice(String),
     /// Show the reader a warning that they must not miss.
     Warn(&'static str),
-}
-
-/// Something on the stage that has a menu.
-#[derive(Copy, Clone, PartialEq, Eq, Debug)]
-pub enum Thing {
-    /// A node.
-    Node(NodeId),
-    /// The link between two nodes.
-    Link(NodeId, NodeId),
-    /// A message in flight.
-    Message(MessageId),
-}
-
-/// Which rows the events table shows; see [`crate::session::Session::events`].
-#[derive(Clone, PartialEq, Debug)]
-pub struct EventQuery {
-    /// Only records before this one; the latest when `None`.
-    pub before: Option<RecordId>,
-    /// The maximum number of events.
-    pub count: usize,
-    /// Only of this node.
-    pub node: Option<NodeId>,
-    /// Only of these kinds.
-    pub kinds: Vec<EventKind>,
-}
-
-/// Which window the space-time diagram shows; see [`crate::session::Session::space_time`].
-#[derive(Copy, Clone, PartialEq, Eq, Debug)]
-pub struct Window {
-    /// Its beginning.
-    pub from: Micros,
-    /// Its end.
-    pub until: Micros,
-    /// The maximum number of messages.
-    pub count_max: usize,
-    /// The branch to draw, as far as it has been run; `None` for the events so far on the current branch.
-    pub branch: Option<usize>,
 }
