@@ -1,6 +1,7 @@
 //! Puts a lesson's prose on the page.
 
-pub use crate::ui::model::prose::{Prose, halves};
+pub use crate::ui::model::prose::Prose;
+pub(in crate::ui) use crate::ui::model::prose::QuestionProse;
 use yew::prelude::*;
 
 impl Prose {

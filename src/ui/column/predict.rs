@@ -4,7 +4,7 @@
 use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
 use crate::strings::Strings;
-use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
@@ -14,8 +14,7 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
     let strings = Strings::of(lang);
     let id = format!("predict.{}", prediction.id);
     let (title, html) = prose.get(&id).unwrap_or_default();
-    let (question, explanation) = halves(html);
-    let (explanation, replies) = halves(explanation);
+    let parts = QuestionProse::parse(html);
     let options = prediction.options.iter().enumerate();
     let options = options.map(|(index, text)| {
         let (class, sign) = standing(index, prediction.answer);
@@ -33,9 +32,9 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
         <section class="predict" tabindex="-1" aria-labelledby="predict-title">
             <p class="predict__kicker">{ strings.actions().predict }</p>
             <h2 id="predict-title">{ title }</h2>
-            { prose_text(question) }
+            { prose_text(parts.question) }
             <ul class="predict__options">{ for options }</ul>
-            { outcome(lang, prediction, (explanation, replies), on) }
+            { outcome(lang, prediction, parts, on) }
         </section>
     }
 }
@@ -49,12 +48,7 @@ pub fn standing(index: usize, answer: Option<Answer>) -> (&'static str, Option<S
     }
 }
 
-fn outcome(
-    lang: Lang,
-    prediction: &PredictionView,
-    (explanation, replies): (&'static str, &'static str),
-    on: &Callback<Command>,
-) -> Html {
+fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let go_on = on.reform(|_: MouseEvent| Command::DismissQuestion);
     let Some(answer) = prediction.answer else {
@@ -71,25 +65,17 @@ fn outcome(
     let right = right.map(|text| text.get(lang)).unwrap_or_default();
     let (word, reply) = match answer.chosen {
         chosen if chosen == answer.right => (strings.actions().predict_right, None),
-        chosen if chosen < prediction.options.len() => (strings.actions().predict_wrong, reply_to(chosen, replies)),
+        chosen if chosen < prediction.options.len() => (strings.actions().predict_wrong, parts.feedback_on(chosen)),
         _ => ("", None),
     };
     html! {
         <div role="status">
             <p><strong>{ word }</strong>{ " " }{ fill(strings.actions().predict_answer, &[right]) }</p>
             { reply.map(prose_text) }
-            { prose_text(explanation) }
+            { prose_text(parts.answer) }
             <button type="button" class="btn btn--primary predict__go" onclick={go_on}>
                 { strings.actions().predict_go_on }
             </button>
         </div>
     }
-}
-
-/// The feedback for a reader who chose this option wrongly. The list items match the options in order, and the last
-/// item also covers any remaining options.
-pub(super) fn reply_to(chosen: usize, replies: &'static str) -> Option<&'static str> {
-    let items = replies.split("<li>").skip(1);
-    let item = items.take(chosen + 1).last()?;
-    item.split("</li>").next()
 }

@@ -87,7 +87,7 @@ pub mod panels {
         more { column::reading::* }
         plot { lab::plot::* }
         predict { column::predict::*, compat::adapters::prediction_card }
-        prose { browser::prose::* }
+        prose { browser::prose::*, model::prose::halves }
         setup { column::setup::*, widgets::param_field::{Field, field} }
         spacetime { inspector::spacetime::* }
         state { inspector::state::* }

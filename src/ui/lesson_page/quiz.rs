@@ -4,7 +4,7 @@
 use crate::i18n::{Lang, fill};
 use crate::lessons::Section;
 use crate::strings::Strings;
-use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ pub fn Quiz(props: &Props) -> Html {
             </Dialog>
         };
     };
-    let (question, answer) = halves(html);
+    let QuestionProse { question, answer, .. } = QuestionProse::parse(html);
     let count = questions.len();
     let on_key = {
         let (place, close) = (place.clone(), props.on_close.clone());

@@ -50,6 +50,32 @@ impl Prose {
     }
 }
 
+/// The HTML of a question's section, in the parts that its horizontal rules separate. A missing part is empty.
+#[derive(Copy, Clone)]
+pub(crate) struct QuestionProse {
+    pub question: &'static str,
+    /// The answer and its explanation.
+    pub answer: &'static str,
+    /// A list with the feedback on each option. Only a prediction has it.
+    feedback: &'static str,
+}
+
+impl QuestionProse {
+    pub fn parse(html: &'static str) -> Self {
+        let (question, rest) = halves(html);
+        let (answer, feedback) = halves(rest);
+        Self { question, answer, feedback }
+    }
+
+    /// The feedback for a reader who chose this option wrongly. The list items match the options in order, and the last
+    /// item also covers any remaining options.
+    pub fn feedback_on(self, option: usize) -> Option<&'static str> {
+        let items = self.feedback.split("<li>").skip(1);
+        let item = items.take(option + 1).last()?;
+        item.split("</li>").next()
+    }
+}
+
 /// Splits a section at its horizontal rule, into a question and its answer.
 pub fn halves(html: &'static str) -> (&'static str, &'static str) {
     html.split_once("<hr />").unwrap_or((html, ""))

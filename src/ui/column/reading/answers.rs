@@ -1,29 +1,47 @@
-//! The answers to all questions of the page, which come last on paper. The style sheet numbers both in the same order.
+//! The answer key at the end of a printed lesson (the tab *Reading*).
+//!
+//! The style sheet numbers the questions and the answers, so both must come in the same order.
 
 use crate::i18n::{Lang, fill};
+use crate::session::PredictionView;
 use crate::strings::{ReadingStrings, Strings};
-use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::model::reading::Passage;
 use yew::prelude::*;
 
-pub(super) fn section<'a>(passages: impl Iterator<Item = &'a Passage>, prose: Prose, lang: Lang) -> Html {
-    let answer = |section: &str, outcome: Option<String>| {
-        let (title, html) = prose.get(section)?;
-        Some(
-            html! { <li><h3>{ title }</h3>{ outcome.map(|words| html! { <p>{ words }</p> }) }{ prose_text(halves(halves(html).1).0) }</li> },
-        )
-    };
-    let of_stories = passages.filter_map(|passage| match passage {
-        Passage::Card(card) => answer(&format!("prompt.{}", card.id), None),
+/// The answers to the questions in the stories' `passages`, followed by those to the lesson's quiz.
+pub(super) fn answer_key<'a>(passages: impl Iterator<Item = &'a Passage>, prose: Prose, lang: Lang) -> Html {
+    let story_answers = passages.filter_map(|passage| match passage {
+        // A card may have a prompt, which is an open question without options.
+        Passage::Card(card) => entry(prose, &format!("prompt.{}", card.id), None),
         Passage::Question(question) => {
-            let view = &question.view;
-            let right = view.answer.and_then(|it| view.options.get(it.right));
-            answer(
-                &format!("predict.{}", view.id),
-                right.map(|it| fill(Strings::of(lang).actions().predict_answer, &[it.get(lang)])),
-            )
+            let prediction = &question.view;
+            entry(prose, &format!("predict.{}", prediction.id), right_option_sentence(prediction, lang))
         }
     });
-    let all = of_stories.chain(prose.under("quiz.").filter_map(|(id, ..)| answer(id, None)));
-    html! { <section class="reader__answers"><h2>{ ReadingStrings::of(lang).answers }</h2><ol>{ for all }</ol></section> }
+    let quiz_answers = prose.under("quiz.").filter_map(|(section_id, ..)| entry(prose, section_id, None));
+    html! {
+        <section class="reader__answers">
+            <h2>{ ReadingStrings::of(lang).answers }</h2>
+            <ol>{ for story_answers.chain(quiz_answers) }</ol>
+        </section>
+    }
+}
+
+/// The title and the answer of one question. `None` if the prose has no such section.
+fn entry(prose: Prose, section_id: &str, right_option: Option<String>) -> Option<Html> {
+    let (title, html) = prose.get(section_id)?;
+    Some(html! {
+        <li>
+            <h3>{ title }</h3>
+            if let Some(sentence) = right_option { <p>{ sentence }</p> }
+            { prose_text(QuestionProse::parse(html).answer) }
+        </li>
+    })
+}
+
+/// The sentence that says which option of a prediction came true.
+fn right_option_sentence(prediction: &PredictionView, lang: Lang) -> Option<String> {
+    let option = prediction.options.get(prediction.answer?.right)?;
+    Some(fill(Strings::of(lang).actions().predict_answer, &[option.get(lang)]))
 }

@@ -4,7 +4,7 @@ use super::figure::Drawing;
 use super::question::Disclosure;
 use super::{Source, place};
 use crate::strings::ReadingStrings;
-use crate::ui::browser::prose::{halves, prose_text};
+use crate::ui::browser::prose::{QuestionProse, prose_text};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::column::story::sentences;
 use crate::ui::model::reading::Card;
@@ -68,8 +68,8 @@ pub(super) fn CardView(Props { card, anchor, story, source }: &Props) -> Html {
                     { icon(Sign::Play) }{ strings.play }<span class="unseen">{ ": " }{ title }</span>
                 </a>
             </section>
-            if let Some((title, html)) = section("prompt") {
-                <Disclosure {title} asked={halves(html).0}>{ prose_text(halves(html).1) }</Disclosure>
+            if let Some((title, parts)) = section("prompt").map(|(title, html)| (title, QuestionProse::parse(html))) {
+                <Disclosure {title} asked={parts.question}>{ prose_text(parts.answer) }</Disclosure>
             }
         </>
     }

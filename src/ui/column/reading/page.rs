@@ -65,7 +65,7 @@ pub(super) fn Reading(Props { source }: &Props) -> Html {
                     <>{ for parts }</>
                     if stories.is_none() { <p class="quiet" role="status">{ strings.playing }</p> }
                     if let Some(stories) = stories.filter(|_| is_whole) {
-                        { answers::section(stories.iter().flat_map(|it| &it.passages), source.prose, lang) }
+                        { answers::answer_key(stories.iter().flat_map(|it| &it.passages), source.prose, lang) }
                         { sections::pages(source, lang) }
                     }
                 </div>

@@ -4,9 +4,9 @@ use super::figure::Drawing;
 use crate::i18n::fill;
 use crate::session::Answer;
 use crate::strings::ReadingStrings;
-use crate::ui::browser::prose::{Prose, halves, prose_text};
+use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::column::predict::{reply_to, standing};
+use crate::ui::column::predict::standing;
 use crate::ui::model::reading::Question;
 use crate::ui::widgets::icons::icon;
 use std::rc::Rc;
@@ -60,8 +60,7 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let (prefs, Question { view: question, figure }) = (use_prefs(), &**question);
     let (lang, strings, chosen) = (prefs.lang(), ReadingStrings::of(prefs.lang()), use_state(|| None::<usize>));
     let (title, html) = prose.get(&format!("predict.{}", question.id)).unwrap_or_default();
-    let (asked, rest) = halves(html);
-    let (explanation, replies) = halves(rest);
+    let parts = QuestionProse::parse(html);
     let right = question.answer.map_or(0, |answer| answer.right);
     let options = question.options.iter().enumerate().map(|(index, text)| {
         let ((class, sign), set) = (standing(index, chosen.map(|chosen| Answer { chosen, right })), chosen.setter());
@@ -77,11 +76,11 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let outcome =
         question.options.get(right).map(|text| fill(prefs.strings().actions().predict_answer, &[text.get(lang)]));
     html! {
-        <Disclosure {title} {asked} {figure} is_open={chosen.is_some()}
+        <Disclosure {title} asked={parts.question} {figure} is_open={chosen.is_some()}
             options={html! { <>{ options }<p class="unseen" role="status">{ verdict }</p></> }}>
             <p><strong>{ verdict }</strong>{ " " }{ outcome }</p>
-            { chosen.filter(|chosen| *chosen != right).and_then(|chosen| reply_to(chosen, replies)).map(prose_text) }
-            { prose_text(explanation) }
+            { chosen.filter(|chosen| *chosen != right).and_then(|chosen| parts.feedback_on(chosen)).map(prose_text) }
+            { prose_text(parts.answer) }
         </Disclosure>
     }
 }

@@ -6,7 +6,7 @@ use super::{Source, place};
 use crate::homework::course::Part;
 use crate::i18n::Lang;
 use crate::strings::{ReadingStrings, Strings};
-use crate::ui::browser::prose::{halves, prose_text};
+use crate::ui::browser::prose::{QuestionProse, prose_text};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::site::map::{page_link, page_links};
 use crate::ui::widgets::icons::{Sign, icon};
@@ -35,7 +35,8 @@ pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
         )
     });
     let questions = prose.under("quiz.").map(|(_, title, html)| {
-        html! { <Disclosure title={*title} asked={halves(html).0}>{ prose_text(halves(html).1) }</Disclosure> }
+        let parts = QuestionProse::parse(html);
+        html! { <Disclosure title={*title} asked={parts.question}>{ prose_text(parts.answer) }</Disclosure> }
     });
     let sections: [(&str, &'static str, Vec<Html>); 6] = [
         ("explanations", more.explained, explanations.collect()),

@@ -16,7 +16,7 @@ use crate::ui::site::hand_in::{HandIn, kept_runs};
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::qr_code::code_dialog;
 use crate::ui::site::share::{Shared, share_dialog};
-use crate::ui::stage::menus::{Acting, LinksPanel, Popover, ScheduleDialog, Tray, partition_panel};
+use crate::ui::stage::menus::{LinksPanel, MenuContext, Popover, ScheduleDialog, Tray, partition_panel};
 use crate::ui::stage::pick::tag;
 use crate::ui::stage::picture::pictures;
 use crate::ui::widgets::copy_button::CopyButton;
@@ -31,7 +31,7 @@ pub fn tray_and_dialog(view: &View) -> Html {
     let tray = overlays
         .tray_choice()
         .cloned()
-        .map(|chosen| html! { <Tray acting={menu_context(view)} {chosen} {on_choose} /> });
+        .map(|chosen| html! { <Tray context={menu_context(view)} {chosen} {on_choose} /> });
     html! {
         <>
             <key="style">if tray.is_some() || overlays.partition().is_some() { <Sheet css={TRAY_STYLE} /> }</>
@@ -45,7 +45,7 @@ fn dialog(view: &View, overlay: &Overlay) -> Option<Html> {
     let View { on, lang, strings, .. } = *view;
     let run = view.player.run().clone();
     Some(match overlay {
-        Overlay::Menu(thing) => html! { <Popover key={tag(*thing)} acting={menu_context(view)} pick={*thing} /> },
+        Overlay::Menu(thing) => html! { <Popover key={tag(*thing)} context={menu_context(view)} pick={*thing} /> },
         Overlay::Partition(draft) => partition_panel(&menu_context(view), draft, &on.press),
         Overlay::LinkSettings => html! { <LinksPanel on_inputs={&on.inject} on_close={&on.close} /> },
         Overlay::Schedule => html! {
@@ -84,8 +84,8 @@ fn share_question(view: &View, overlay: &Overlay) -> Html {
     }
 }
 
-fn menu_context(view: &View) -> Acting {
-    Acting {
+fn menu_context(view: &View) -> MenuContext {
+    MenuContext {
         on_inputs: view.on.inject.clone(),
         on: view.on.command.clone(),
         on_point: view.on.hover.clone(),

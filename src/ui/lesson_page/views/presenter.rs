@@ -4,7 +4,7 @@ use super::{View, play_panel, playground_panel, slides, warnings};
 use crate::i18n::fill;
 use crate::strings::PlayStrings;
 use crate::ui::browser::awake::Awake;
-use crate::ui::browser::prose::{first_sentence, halves, prose_text};
+use crate::ui::browser::prose::{QuestionProse, first_sentence, prose_text};
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::column::predict::standing;
 use crate::ui::column::story::{Showing, sentences};
@@ -124,9 +124,7 @@ fn position(view: &View, model: &LessonModel) -> Option<String> {
 fn question(view: &View) -> Option<Html> {
     let question = view.snapshot.question.as_ref().filter(|_| view.player.questions().is_shown())?;
     let (title, html) = view.player.prose()?.get(&format!("predict.{}", question.id)).unwrap_or_default();
-    // `halves` splits at the first `<hr />`. The section has the question first, then the answer's explanation.
-    let (text, after_text) = halves(html);
-    let (explanation, _) = halves(after_text);
+    let QuestionProse { question: text, answer: explanation, .. } = QuestionProse::parse(html);
     let options = question.options.iter().enumerate().map(|(index, option)| {
         let (option_class, _icon) = standing(index, question.answer);
         html! {

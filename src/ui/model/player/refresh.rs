@@ -9,7 +9,7 @@ use crate::session::{Drive, EventKind, Session, short};
 use crate::sim::{Input, MessageFault};
 use crate::ui::model::focus::{after_card, before_card};
 use crate::ui::model::modes::{Authorship, Mode, PLAY_TAB, STORY_TAB};
-use crate::ui::model::prose::halves;
+use crate::ui::model::prose::QuestionProse;
 use crate::ui::model::stage_tool::DELAY;
 use kit::board::Staging;
 use kit::session::{Playable, TableView, in_flight, remedies};
@@ -143,8 +143,7 @@ fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
         None => snapshot.question.as_ref().map(|question| format!("predict.{}", question.id)),
     };
     if let Some((_, html)) = section.and_then(|id| player.prose?.get(&id)) {
-        let (before_answer, _answer) = halves(html);
-        staging.show_named(before_answer);
+        staging.show_named(QuestionProse::parse(html).question);
     }
     if player.has_large_logs() {
         staging.make_way_for_logs();

@@ -5,7 +5,7 @@ use crate::i18n::{Lang, Text};
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::classroom_url;
-use crate::ui::browser::prose::{halves, prose_text};
+use crate::ui::browser::prose::{QuestionProse, prose_text};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::pages::address;
 use crate::ui::pages::lesson_prose::use_words;
@@ -61,6 +61,6 @@ pub fn Worksheet(props: &Props) -> Html {
 
 /// What a section asks, without its answer and its hints.
 pub fn asked(html: &'static str) -> &'static str {
-    let question = halves(html).0;
+    let question = QuestionProse::parse(html).question;
     question.split("<details").next().unwrap_or(question)
 }

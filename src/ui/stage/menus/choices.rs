@@ -16,14 +16,14 @@ use kit::session::Playable;
 
 static SEND_HERE: Text = Text::new("Send a request here", "把请求发到这里");
 
-/// Builds actions, each with the reason it is currently unavailable, if any.
-pub(super) struct Maker<'a> {
+/// Builds the items of the menu of `pick`. An item that the run would refuse now carries the reason.
+pub(super) struct ItemBuilder<'a> {
     pub session: &'a dyn Session,
     pub pick: Pick,
     pub lang: Lang,
 }
 
-impl Maker<'_> {
+impl ItemBuilder<'_> {
     fn act(&self, label: &Text, inputs: Vec<Input>) -> Item {
         self.named(label.get(self.lang).to_owned(), inputs)
     }
@@ -59,85 +59,86 @@ impl Maker<'_> {
 }
 
 /// The actions specific to this node: the requests that it accepts or that name it, and the ways it can lie.
-pub(super) fn own_groups(make: &Maker<'_>, id: NodeId) -> Vec<Group> {
-    let nodes = make.session.nodes();
+pub(super) fn own_groups(builder: &ItemBuilder<'_>, id: NodeId) -> Vec<Group> {
+    let nodes = builder.session.nodes();
     let name = nodes.get(id.index()).map(|(_, name, _)| name.as_str());
-    let (mut asks, others): (Vec<_>, Vec<_>) = make.session.requests().into_iter().partition(|ask| ask.node == id);
+    let (mut asks, others): (Vec<_>, Vec<_>) = builder.session.requests().into_iter().partition(|ask| ask.node == id);
     for ask in others {
-        let words = make.session.request_words(&ask.request).unwrap_or_default();
+        let words = builder.session.request_words(&ask.request).unwrap_or_default();
         // Several clients may offer the same request.
         let is_new = asks.iter().all(|known| known.request != ask.request);
         if is_new && words.split(' ').any(|word| Some(word) == name) {
             asks.push(ask);
         }
     }
-    let here = addressed_to(make.session, name.unwrap_or_default());
+    let here = addressed_to(builder.session, name.unwrap_or_default());
     let has_one_client = here.iter().all(|ask| ask.node == here[0].node);
     let here = here.into_iter().map(|ask| {
         if has_one_client {
-            return make.request(ask);
+            return builder.request(ask);
         }
-        let label = [nodes[ask.node.index()].1.as_str(), make.lang.pick(": ", "："), ask.label.get(make.lang)].concat();
-        Item { label, ..make.request(ask) }
+        let label =
+            [nodes[ask.node.index()].1.as_str(), builder.lang.pick(": ", "："), ask.label.get(builder.lang)].concat();
+        Item { label, ..builder.request(ask) }
     });
     vec![
         Group { title: &SEND_HERE, items: here.collect() },
-        Group { title: &words::REQUESTS, items: asks.into_iter().map(|ask| make.request(ask)).collect() },
-        lie_group(make, id),
+        Group { title: &words::REQUESTS, items: asks.into_iter().map(|ask| builder.request(ask)).collect() },
+        lie_group(builder, id),
     ]
 }
 
 /// A node's settings with their present values, its disk, and the timers that its usual acts leave out.
-pub(super) fn node_groups(make: &Maker<'_>, node: &SceneNode) -> Vec<Group> {
-    let (id, now) = (node.id, make.session.status().now);
-    let (main, timers) = (main_timer(make, id), make.session.timers(id, make.lang).into_iter());
+pub(super) fn node_groups(builder: &ItemBuilder<'_>, node: &SceneNode) -> Vec<Group> {
+    let (id, now) = (node.id, builder.session.status().now);
+    let (main, timers) = (main_timer(builder, id), builder.session.timers(id, builder.lang).into_iter());
     let timers =
         timers.filter(|(.., timer)| main.as_ref().is_none_or(|(_, main)| main != timer)).map(|(at, label, timer)| {
-            make.named(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
+            builder.named(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
         });
     let drift_percent = i64::from(node.drift_ppm / 10_000);
     let settings = vec![
-        make.amount(
+        builder.amount(
             &words::SLOW_DOWN,
             Amount { unit: "ms", value: whole_ms(node.slow), min: 0, max: 60_000, make: slow },
         ),
-        make.amount(&words::SKEW, Amount { unit: "ms", value: 0, min: -600_000, max: 600_000, make: skew }),
-        make.amount(&words::DRIFT, Amount { unit: "%", value: drift_percent, min: -90, max: 900, make: drift }),
+        builder.amount(&words::SKEW, Amount { unit: "ms", value: 0, min: -600_000, max: 600_000, make: skew }),
+        builder.amount(&words::DRIFT, Amount { unit: "%", value: drift_percent, min: -90, max: 900, make: drift }),
     ];
     vec![
         Group {
             title: &words::FAULTS,
-            items: vec![make.act(&words::WIPE, vec![Input::node(id, NodeFault::RestartWiped)])],
+            items: vec![builder.act(&words::WIPE, vec![Input::node(id, NodeFault::RestartWiped)])],
         },
         Group { title: &words::CLOCK, items: settings },
-        disk_group(make, id, node.disk_faulty),
+        disk_group(builder, id, node.disk_faulty),
         Group { title: &words::TIMERS, items: timers.collect() },
     ]
 }
 
 /// The actions on a disk; empty if nothing is stored on disk.
-fn disk_group(make: &Maker<'_>, id: NodeId, is_faulty: bool) -> Group {
-    let act = |label: &Text, fault| make.act(label, vec![Input::node(id, NodeFault::Disk(fault))]);
+fn disk_group(builder: &ItemBuilder<'_>, id: NodeId, is_faulty: bool) -> Group {
+    let act = |label: &Text, fault| builder.act(label, vec![Input::node(id, NodeFault::Disk(fault))]);
     let sound = act(&words::DISK_SOUND, DiskFault::Sound);
     let has_disk = sound.refused.is_none();
     let items = vec![
         act(&words::DISK_LIES, DiskFault::Lies),
         act(&words::DISK_LOSES, DiskFault::Loses),
         act(&words::DISK_TEARS, DiskFault::Tears),
-        make.only(sound, is_faulty, &words::DISK_IS_SOUND),
+        builder.only(sound, is_faulty, &words::DISK_IS_SOUND),
     ];
     Group { title: &words::DISK, items: if has_disk { items } else { Vec::new() } }
 }
 
-fn lie_group(make: &Maker<'_>, id: NodeId) -> Group {
-    let lies = make.session.lies(id).into_iter();
-    let act = |choice: LieChoice| make.act(&choice.label, vec![Input::node(id, NodeFault::Lie(choice.lie))]);
+fn lie_group(builder: &ItemBuilder<'_>, id: NodeId) -> Group {
+    let lies = builder.session.lies(id).into_iter();
+    let act = |choice: LieChoice| builder.act(&choice.label, vec![Input::node(id, NodeFault::Lie(choice.lie))]);
     Group { title: &words::LIES, items: lies.map(act).collect() }
 }
 
 /// A link's settings, with the values that it has from one node to the other. Their inputs set both directions.
-pub(super) fn link_groups(make: &Maker<'_>, from: NodeId, to: NodeId) -> Vec<Group> {
-    let Some(now) = make.session.link_settings(from, to) else { return Vec::new() };
+pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -> Vec<Group> {
+    let Some(now) = builder.session.link_settings(from, to) else { return Vec::new() };
     let percent = |ppm: u32, make| Amount { unit: "%", value: i64::from(ppm / 10_000), min: 0, max: 100, make };
     let mean = match now.latency {
         Latency::Fixed(mean) | Latency::Normal(mean, _) => mean,
@@ -147,21 +148,21 @@ pub(super) fn link_groups(make: &Maker<'_>, from: NodeId, to: NodeId) -> Vec<Gro
     vec![Group {
         title: &words::QUALITY,
         items: vec![
-            make.amount(
+            builder.amount(
                 &words::LATENCY,
                 Amount { unit: "ms", value: whole_ms(mean), min: 0, max: 60_000, make: latency },
             ),
-            make.amount(&words::LOSS, percent(now.loss_ppm, loss)),
-            make.amount(&words::DUPLICATION, percent(now.duplication_ppm, duplication)),
-            make.amount(&words::REORDERING, percent(now.reordering_ppm, reordering)),
+            builder.amount(&words::LOSS, percent(now.loss_ppm, loss)),
+            builder.amount(&words::DUPLICATION, percent(now.duplication_ppm, duplication)),
+            builder.amount(&words::REORDERING, percent(now.reordering_ppm, reordering)),
         ],
     }]
 }
 
 /// The act on a message that takes a number.
-pub(super) fn message_groups(make: &Maker<'_>) -> Vec<Group> {
+pub(super) fn message_groups(builder: &ItemBuilder<'_>) -> Vec<Group> {
     let later = Amount { unit: "ms", value: whole_ms(DELAY), min: 1, max: 60_000, make: delay };
-    vec![Group { title: &words::FAULTS, items: vec![make.amount(&words::DELAY, later)] }]
+    vec![Group { title: &words::FAULTS, items: vec![builder.amount(&words::DELAY, later)] }]
 }
 
 fn whole_ms(span: Micros) -> i64 {

@@ -20,14 +20,14 @@ use yew::prelude::*;
 /// So many acts that differ only in a number share their words.
 const SERIES_MIN: usize = 3;
 
-/// The run that is acted on, and where the reader's choices go.
+/// What every menu needs: the run that it acts on, and the callbacks for the reader's choices.
 #[derive(Clone, PartialEq)]
-pub struct Acting {
+pub struct MenuContext {
     pub on: Callback<Command>,
     /// Injects inputs. A menu may wrap it, for example to change only one direction of a link.
     pub on_inputs: Callback<Vec<Input>>,
     pub on_point: Callback<Option<Pick>>,
-    /// The reader has left a thing without an act.
+    /// Called when the reader closes a menu without acting.
     pub on_close: Callback<()>,
     pub run: OpenedRun,
     pub staging: Rc<Staging>,
@@ -38,7 +38,7 @@ pub struct Acting {
     pub offers_see_as: bool,
 }
 
-impl Acting {
+impl MenuContext {
     pub(super) fn strings(&self) -> &'static TrayStrings {
         TrayStrings::of(self.lang)
     }

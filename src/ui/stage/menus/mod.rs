@@ -14,7 +14,7 @@ mod schedule;
 mod tray;
 pub mod words;
 
-pub(in crate::ui) use controls::Acting;
+pub(in crate::ui) use controls::MenuContext;
 pub use links::LinksPanel;
 pub use model::{Menu, menu};
 pub(in crate::ui) use partition::partition_panel;

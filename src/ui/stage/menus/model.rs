@@ -1,7 +1,7 @@
 //! The contents of a menu: every fault in the vocabulary that applies to an item, with the reason for any that is
 //! currently unavailable.
 
-use super::choices::{Maker, link_groups, message_groups, node_groups, own_groups};
+use super::choices::{ItemBuilder, link_groups, message_groups, node_groups, own_groups};
 use super::quick::{self, Quick};
 use super::words;
 use crate::i18n::{Lang, Text};
@@ -104,7 +104,7 @@ impl PartialEq for Amount {
 
 /// The menu of a thing; `None` when it is not on the stage.
 pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Option<Menu> {
-    let make = Maker { session, pick, lang };
+    let builder = ItemBuilder { session, pick, lang };
     let menu = match pick {
         Pick::Node(id) => {
             let node = scene.nodes.iter().find(|node| node.id == id)?;
@@ -112,9 +112,9 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 pick,
                 title: node.name.clone(),
                 detail: node_detail(session, node, lang),
-                quick: quick::of_node(&make, scene, id),
-                own: own_groups(&make, id),
-                more: node_groups(&make, node),
+                quick: quick::of_node(&builder, scene, id),
+                own: own_groups(&builder, id),
+                more: node_groups(&builder, node),
             }
         }
         Pick::Link(a, b) => {
@@ -124,9 +124,9 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 pick,
                 title: format!("{one} – {other}"),
                 detail: crate::ui::stage::words::link(link, (&one, &other), lang),
-                quick: quick::of_link(&make, link, (&one, &other)).into(),
+                quick: quick::of_link(&builder, link, (&one, &other)).into(),
                 own: Vec::new(),
-                more: link_groups(&make, a, b),
+                more: link_groups(&builder, a, b),
             }
         }
         Pick::Message(id) => {
@@ -136,9 +136,9 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
                 pick,
                 title: format!("{from} → {to}"),
                 detail: message.words.clone(),
-                quick: quick::of_message(&make, id),
+                quick: quick::of_message(&builder, id),
                 own: Vec::new(),
-                more: message_groups(&make),
+                more: message_groups(&builder),
             }
         }
     };

@@ -1,6 +1,6 @@
 //! The panel in which a partition's side is chosen. The stage previews it, and nothing is cut until it is confirmed.
 
-use super::controls::Acting;
+use super::controls::MenuContext;
 use super::panel::Panel;
 use super::words;
 use crate::i18n::fill;
@@ -14,9 +14,9 @@ use yew::prelude::*;
 const NAMES_MAX: usize = 5;
 
 /// `on_pick` moves a node to the other side, as a press on the stage does.
-pub(in crate::ui) fn partition_panel(acting: &Acting, draft: &PartitionDraft, on_pick: &Callback<Pick>) -> Html {
-    let (strings, lang, options) = (acting.strings(), acting.lang, draft.options);
-    let (nodes, links) = (acting.run.0.borrow().nodes(), &acting.staging.scene.links);
+pub(in crate::ui) fn partition_panel(context: &MenuContext, draft: &PartitionDraft, on_pick: &Callback<Pick>) -> Html {
+    let (strings, lang, options) = (context.strings(), context.lang, draft.options);
+    let (nodes, links) = (context.run.0.borrow().nodes(), &context.staging.scene.links);
     let ([chosen, others], inputs) = (draft.sides(&nodes), draft.inputs(&nodes, links));
     let check = |words: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ words.to_owned() }</label> }
@@ -27,10 +27,10 @@ pub(in crate::ui) fn partition_panel(acting: &Acting, draft: &PartitionDraft, on
     let option = |words: &str, field: fn(&mut Options) -> &mut bool| {
         let mut changed = options;
         *field(&mut changed) ^= true;
-        check(words, !*field(&mut changed), acting.on.reform(move |_| Command::SetPartitionOptions(changed)))
+        check(words, !*field(&mut changed), context.on.reform(move |_| Command::SetPartitionOptions(changed)))
     };
     let names = |side: &[NodeId]| match side.len() {
-        ..=NAMES_MAX => side.iter().map(|id| acting.name(*id)).collect::<Vec<_>>().join(lang.pick(", ", "、")),
+        ..=NAMES_MAX => side.iter().map(|id| context.name(*id)).collect::<Vec<_>>().join(lang.pick(", ", "、")),
         count => fill(strings.node_count, &[&count.to_string()]),
     };
     let (is_ready, plain) = (!inputs.is_empty(), words::CUT_OFF.get(lang).to_owned());
@@ -39,16 +39,16 @@ pub(in crate::ui) fn partition_panel(acting: &Acting, draft: &PartitionDraft, on
         false if chosen.is_empty() || others.is_empty() => (plain, strings.side_missing.to_owned()),
         false => (plain, strings.cut_already.to_owned()),
     };
-    let submit = acting.on_inputs.reform(move |event: SubmitEvent| {
+    let submit = context.on_inputs.reform(move |event: SubmitEvent| {
         event.prevent_default();
         inputs.clone()
     });
     html! {
-        <Panel low=true title={strings.choose_side} on_close={&acting.on_close}>
+        <Panel low=true title={strings.choose_side} on_close={&context.on_close}>
             <form class="sides" data-role="sides" onsubmit={submit}>
                 <div class="sides__nodes" role="group" aria-label={strings.chosen_side}>{ for nodes.iter().map(node) }</div>
                 <div class="sides__options">
-                    if (2..nodes.len()).contains(&acting.staging.servers.len()) { { option(strings.spare_clients, |it| &mut it.spares_clients) } }
+                    if (2..nodes.len()).contains(&context.staging.servers.len()) { { option(strings.spare_clients, |it| &mut it.spares_clients) } }
                     { option(strings.one_way, |it| &mut it.is_one_way) }
                     if links.iter().any(|link| link.cut_ab || link.cut_ba) { { option(strings.keep_cuts, |it| &mut it.keeps_cuts) } }
                 </div>

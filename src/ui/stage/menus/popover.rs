@@ -1,7 +1,7 @@
 //! A menu near the thing that it is of; a sheet from below on narrow screens.
 
-use super::controls::Acting;
-use super::link_menu::LinkActs;
+use super::controls::MenuContext;
+use super::link_menu::LinkControls;
 use super::model::{Group, Kind};
 use super::words;
 use crate::scene::decimal;
@@ -18,32 +18,32 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct PopoverProps {
     /// The run, and where choices go.
-    pub acting: Acting,
+    pub context: MenuContext,
     /// The thing.
     pub pick: Pick,
 }
 
 /// The menu of one thing on the stage: all that can be done to it now.
 #[component]
-pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
+pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
     let node = use_node_ref();
     use_opened(node.clone(), *pick);
-    use_pressed_outside(node.clone(), acting.on_close.clone());
+    use_pressed_outside(node.clone(), context.on_close.clone());
     let on_key = {
-        let (node, close) = (node.clone(), acting.on_close.clone());
+        let (node, close) = (node.clone(), context.on_close.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &node, &close))
     };
-    let Some(menu) = acting.menu(*pick).map(|menu| menu.put_forward(acting.task, acting.lang)) else {
+    let Some(menu) = context.menu(*pick).map(|menu| menu.put_forward(context.task, context.lang)) else {
         return Html::default();
     };
     let detail = menu
         .detail
-        .strip_prefix(&[menu.title.as_str(), acting.lang.pick(", ", "，")].concat())
+        .strip_prefix(&[menu.title.as_str(), context.lang.pick(", ", "，")].concat())
         .unwrap_or(&menu.detail)
         .to_owned();
     let rest = match *pick {
-        Pick::Node(_) => menu.own.iter().chain(&menu.more).filter_map(|group| row(acting, *pick, group)).collect(),
-        Pick::Link(a, b) => html! { <LinkActs acting={acting.clone()} {a} {b} /> },
+        Pick::Node(_) => menu.own.iter().chain(&menu.more).filter_map(|group| row(context, *pick, group)).collect(),
+        Pick::Link(a, b) => html! { <LinkControls context={context.clone()} {a} {b} /> },
         Pick::Message(_) => Html::default(),
     };
     html! {
@@ -51,15 +51,15 @@ pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
             <header class="menu__title">
                 <h2>{ &menu.title }</h2>
                 <p>{ detail }</p>
-                <button type="button" class="btn btn--quiet btn--icon menu__close" onclick={acting.on_close.reform(|_| ())}
-                    aria-label={words::CLOSE.get(acting.lang).to_owned()}>{ "×" }</button>
+                <button type="button" class="btn btn--quiet btn--icon menu__close" onclick={context.on_close.reform(|_| ())}
+                    aria-label={words::CLOSE.get(context.lang).to_owned()}>{ "×" }</button>
             </header>
-            <div class="menu__quick">{ acting.usual_acts(&menu) }</div>
+            <div class="menu__quick">{ context.usual_acts(&menu) }</div>
             { rest }
-            if let (Pick::Node(node), true) = (*pick, acting.offers_see_as) {
+            if let (Pick::Node(node), true) = (*pick, context.offers_see_as) {
                 <div class="menu__group">
-                    <button type="button" class="btn" data-role="see-as" onclick={acting.on.reform(move |_| Command::SeeAsNode(Some(node)))}>
-                        { PlayStrings::of(acting.lang).see_as }
+                    <button type="button" class="btn" data-role="see-as" onclick={context.on.reform(move |_| Command::SeeAsNode(Some(node)))}>
+                        { PlayStrings::of(context.lang).see_as }
                     </button>
                 </div>
             }
@@ -67,14 +67,14 @@ pub fn Popover(PopoverProps { acting, pick }: &PopoverProps) -> Html {
     }
 }
 
-fn row(acting: &Acting, pick: Pick, group: &Group) -> Option<Html> {
+fn row(context: &MenuContext, pick: Pick, group: &Group) -> Option<Html> {
     let first = group.items.iter().find(|item| item.refused.is_none())?;
     // Fields have names of their own.
     let has_heading = matches!(first.kind, Kind::Act(_)) && *group.title != words::FAULTS;
     Some(html! {
         <div class="menu__group">
-            if has_heading { <h3 class="menu__heading">{ group.title.get(acting.lang) }</h3> }
-            <div class="menu__acts">{ acting.items(pick, &group.items) }</div>
+            if has_heading { <h3 class="menu__heading">{ group.title.get(context.lang) }</h3> }
+            <div class="menu__acts">{ context.items(pick, &group.items) }</div>
         </div>
     })
 }

@@ -1,6 +1,6 @@
 //! The common actions, shown first in a menu as labelled icons.
 
-use super::choices::Maker;
+use super::choices::ItemBuilder;
 use super::words;
 use crate::i18n::{Lang, Text, fill};
 use crate::scene::{Scene, SceneLink, Vital};
@@ -40,7 +40,7 @@ const LOSE: &str = "M6.5 6.5l11 11M17.5 6.5l-11 11";
 const TWICE: &str = "M9 9h10.5v10.5H9zM6 15H4.5V4.5H15V6";
 const PIN: &str = "M12 14v6.5M8 3.5h8M9.5 3.5v6L7 14h10l-2.5-4.5v-6";
 
-impl Maker<'_> {
+impl ItemBuilder<'_> {
     fn quick(&self, path: &'static str, label: &Text, hint: &Text, inputs: Vec<Input>) -> Quick {
         Quick {
             path,
@@ -53,22 +53,22 @@ impl Maker<'_> {
 }
 
 /// The usual acts on a node.
-pub(super) fn of_node(make: &Maker<'_>, scene: &Scene, id: NodeId) -> Vec<Quick> {
+pub(super) fn of_node(builder: &ItemBuilder<'_>, scene: &Scene, id: NodeId) -> Vec<Quick> {
     let node = scene.nodes.iter().find(|node| node.id == id);
     let vital = node.map_or(Vital::Up, |node| node.vital);
     let fault = |fault| vec![Input::node(id, fault)];
     let power = match vital {
-        Vital::Down => make.quick(RESTART, &words::RESTART, &words::FROM_DISK, fault(NodeFault::Restart)),
-        _ => make.quick(CRASH, &words::CRASH, &words::KEEPS_DISK, fault(NodeFault::Crash)),
+        Vital::Down => builder.quick(RESTART, &words::RESTART, &words::FROM_DISK, fault(NodeFault::Restart)),
+        _ => builder.quick(CRASH, &words::CRASH, &words::KEEPS_DISK, fault(NodeFault::Crash)),
     };
     let pause = match vital {
-        Vital::Paused => make.quick(RESUME, &words::RESUME, &words::NOTHING, fault(NodeFault::Resume)),
-        _ => make.quick(PAUSE, &words::PAUSE, &words::LIKE_GC, fault(NodeFault::Pause)),
+        Vital::Paused => builder.quick(RESUME, &words::RESUME, &words::NOTHING, fault(NodeFault::Resume)),
+        _ => builder.quick(PAUSE, &words::PAUSE, &words::LIKE_GC, fault(NodeFault::Pause)),
     };
     let cuts = scene.links.iter().filter(|link| (link.a == id || link.b == id) && (link.cut_ab || link.cut_ba));
     let heals: Vec<Input> = cuts.flat_map(|link| [Input::Heal(link.a, link.b), Input::Heal(link.b, link.a)]).collect();
-    let reconnect = (!heals.is_empty()).then(|| make.quick(JOINED, &words::RECONNECT, &words::NOTHING, heals));
-    [power, pause].into_iter().chain(timer(make, id)).chain(reconnect).collect()
+    let reconnect = (!heals.is_empty()).then(|| builder.quick(JOINED, &words::RECONNECT, &words::NOTHING, heals));
+    [power, pause].into_iter().chain(timer(builder, id)).chain(reconnect).collect()
 }
 
 /// A node, and where several servers each have clients of their own, its clients: they share its side of a cut.
@@ -86,16 +86,16 @@ pub(super) fn with_own_clients(run: &dyn Session, scene: &Scene, id: NodeId) -> 
 }
 
 /// The election timer, or else the one that would fire first, with the label of the act that fires it.
-pub(super) fn main_timer(make: &Maker<'_>, id: NodeId) -> Option<(&'static Text, Payload)> {
-    let timers = make.session.timers(id, Lang::En).into_iter();
+pub(super) fn main_timer(builder: &ItemBuilder<'_>, id: NodeId) -> Option<(&'static Text, Payload)> {
+    let timers = builder.session.timers(id, Lang::En).into_iter();
     let (_, name, timer) = timers.min_by_key(|(at, name, _)| (name != ELECTION_TIMER, *at))?;
     Some((if name == ELECTION_TIMER { &words::TIME_OUT } else { &words::FIRE }, timer))
 }
 
-fn timer(make: &Maker<'_>, id: NodeId) -> Option<Quick> {
-    let ((label, main), timers) = (main_timer(make, id)?, make.session.timers(id, make.lang));
+fn timer(builder: &ItemBuilder<'_>, id: NodeId) -> Option<Quick> {
+    let ((label, main), timers) = (main_timer(builder, id)?, builder.session.timers(id, builder.lang));
     let (_, hint, timer) = timers.into_iter().find(|(.., timer)| *timer == main)?;
-    Some(Quick { hint, ..make.quick(CLOCK, label, &words::NOTHING, vec![Input::FireTimer(id, timer)]) })
+    Some(Quick { hint, ..builder.quick(CLOCK, label, &words::NOTHING, vec![Input::FireTimer(id, timer)]) })
 }
 
 /// Cuts the way from one end of a link, or heals it if it is cut. The names are those of `link.a` and `link.b`.
@@ -110,27 +110,27 @@ fn one_way(link: &SceneLink, from: NodeId, (a, b): (&str, &str), lang: Lang) -> 
 }
 
 /// The usual acts on a link, whose ends have these names.
-pub(super) fn of_link(make: &Maker<'_>, link: &SceneLink, names: (&str, &str)) -> [Quick; 3] {
+pub(super) fn of_link(builder: &ItemBuilder<'_>, link: &SceneLink, names: (&str, &str)) -> [Quick; 3] {
     let (a, b) = (link.a, link.b);
     let both = match link.cut_ab && link.cut_ba {
-        true => make.quick(JOINED, &words::HEAL, &words::CUT_BOTH, vec![Input::Heal(a, b), Input::Heal(b, a)]),
-        false => make.quick(PARTED, &words::CUT, &words::CUT_BOTH, vec![Input::Cut(a, b), Input::Cut(b, a)]),
+        true => builder.quick(JOINED, &words::HEAL, &words::CUT_BOTH, vec![Input::Heal(a, b), Input::Heal(b, a)]),
+        false => builder.quick(PARTED, &words::CUT, &words::CUT_BOTH, vec![Input::Cut(a, b), Input::Cut(b, a)]),
     };
-    [both, one_way(link, a, names, make.lang), one_way(link, b, names, make.lang)]
+    [both, one_way(link, a, names, builder.lang), one_way(link, b, names, builder.lang)]
 }
 
 /// The usual acts on a message.
-pub(super) fn of_message(make: &Maker<'_>, id: MessageId) -> Vec<Quick> {
+pub(super) fn of_message(builder: &ItemBuilder<'_>, id: MessageId) -> Vec<Quick> {
     let fault = |fault| vec![Input::Message(id, fault)];
     let release = fault(MessageFault::Release);
-    let hold = match make.session.check(&release[0]).is_ok() {
-        true => make.quick(RESUME, &words::RELEASE, &words::NOTHING, release),
-        false => make.quick(PIN, &words::HOLD, &words::HOLD_THERE, fault(MessageFault::Hold)),
+    let hold = match builder.session.check(&release[0]).is_ok() {
+        true => builder.quick(RESUME, &words::RELEASE, &words::NOTHING, release),
+        false => builder.quick(PIN, &words::HOLD, &words::HOLD_THERE, fault(MessageFault::Hold)),
     };
     vec![
-        make.quick(LOSE, &words::DROP, &words::NOTHING, fault(MessageFault::Drop)),
+        builder.quick(LOSE, &words::DROP, &words::NOTHING, fault(MessageFault::Drop)),
         hold,
-        make.quick(TWICE, &words::DUPLICATE, &words::NOTHING, fault(MessageFault::Duplicate)),
-        make.quick(FASTER, &words::DELIVER, &words::NOTHING, fault(MessageFault::DeliverNow)),
+        builder.quick(TWICE, &words::DUPLICATE, &words::NOTHING, fault(MessageFault::Duplicate)),
+        builder.quick(FASTER, &words::DELIVER, &words::NOTHING, fault(MessageFault::DeliverNow)),
     ]
 }

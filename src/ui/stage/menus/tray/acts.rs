@@ -1,6 +1,6 @@
 //! The last row of the tray: the acts on what is chosen, or else on the whole network.
 
-use super::super::controls::Acting;
+use super::super::controls::MenuContext;
 use super::super::words;
 use super::{Parts, TrayChoice};
 use crate::i18n::fill;
@@ -17,8 +17,8 @@ use yew::prelude::*;
 impl Parts<'_> {
     pub(super) fn acts(&self) -> Html {
         let (kind, name, acts) = match &self.chosen {
-            TrayChoice::Network => ("network", self.acting.strings().network.to_owned(), Some(self.on_network())),
-            TrayChoice::Node(id) => ("node", self.acting.name(*id), self.on_node(*id)),
+            TrayChoice::Network => ("network", self.context.strings().network.to_owned(), Some(self.on_network())),
+            TrayChoice::Node(id) => ("node", self.context.name(*id), self.on_node(*id)),
             TrayChoice::Messages(ids, name) => ("messages", name.clone(), self.on_messages(ids)),
         };
         html! {
@@ -26,7 +26,7 @@ impl Parts<'_> {
                 <b>{ name }</b>
                 { acts }
                 if self.chosen != TrayChoice::Network {
-                    <button type="button" class="btn btn--quiet btn--icon" aria-label={words::CLOSE.get(self.acting.lang)}
+                    <button type="button" class="btn btn--quiet btn--icon" aria-label={words::CLOSE.get(self.context.lang)}
                         onclick={self.on_choose.reform(|_| TrayChoice::Network)}>{ icon(Sign::Close) }</button>
                 }
             </div>
@@ -34,12 +34,12 @@ impl Parts<'_> {
     }
 
     fn on_node(&self, id: NodeId) -> Option<Html> {
-        let acting = self.acting;
+        let context = self.context;
         Some(html! {
             <>
-                { acting.usual_acts(&acting.menu(Pick::Node(id))?) }
-                <button type="button" class="btn" aria-haspopup="dialog" onclick={acting.send(Command::OpenOverlay(Overlay::Menu(Pick::Node(id))))}>
-                    { acting.strings().full_menu }
+                { context.usual_acts(&context.menu(Pick::Node(id))?) }
+                <button type="button" class="btn" aria-haspopup="dialog" onclick={context.send(Command::OpenOverlay(Overlay::Menu(Pick::Node(id))))}>
+                    { context.strings().full_menu }
                 </button>
             </>
         })
@@ -47,24 +47,24 @@ impl Parts<'_> {
 
     /// The acts on the first message, each of which is done to all.
     fn on_messages(&self, ids: &[MessageId]) -> Option<Html> {
-        let menu = ids.iter().find_map(|id| self.acting.menu(Pick::Message(*id)))?;
-        let (ids, on_inputs, on_choose) = (ids.to_vec(), self.acting.on_inputs.clone(), self.on_choose.clone());
+        let menu = ids.iter().find_map(|id| self.context.menu(Pick::Message(*id)))?;
+        let (ids, on_inputs, on_choose) = (ids.to_vec(), self.context.on_inputs.clone(), self.on_choose.clone());
         let on_inputs = Callback::from(move |inputs: Vec<Input>| {
             if let [Input::Message(_, fault)] = inputs[..] {
                 on_inputs.emit(ids.iter().map(|id| Input::Message(*id, fault)).collect());
                 on_choose.emit(TrayChoice::Network);
             }
         });
-        Some(Acting { on_inputs, ..self.acting.clone() }.usual_acts(&menu))
+        Some(MenuContext { on_inputs, ..self.context.clone() }.usual_acts(&menu))
     }
 
     /// These keep their places, so one that is not possible says why.
     fn on_network(&self) -> Html {
-        let (acting, lang) = (self.acting, self.acting.lang);
-        let (run, scene, strings) = (acting.run.0.borrow(), &acting.staging.scene, Strings::of(lang));
+        let (context, lang) = (self.context, self.context.lang);
+        let (run, scene, strings) = (context.run.0.borrow(), &context.staging.scene, Strings::of(lang));
         let act = |label: &str, role: &'static str, inputs: Vec<Input>, refused: Option<&'static str>| {
             html! {
-                <button type="button" class="btn" data-role={role} onclick={refused.is_none().then(|| acting.press(inputs))}
+                <button type="button" class="btn" data-role={role} onclick={refused.is_none().then(|| context.press(inputs))}
                     title={refused} aria-disabled={refused.map(|_| "true")}>{ label.to_owned() }</button>
             }
         };
@@ -82,12 +82,12 @@ impl Parts<'_> {
         let none_cut = scene.links.iter().all(|link| !link.cut_ab && !link.cut_ba).then(|| words::NONE_CUT.get(lang));
         html! {
             <>
-                { opener(strings.actions().partition, acting.send(Command::SetPartitionSide(Vec::new()))) }
+                { opener(strings.actions().partition, context.send(Command::SetPartitionSide(Vec::new()))) }
                 { act(strings.actions().heal_all, "heal-all", vec![Input::HealAll], none_cut) }
                 { for crashes }
                 { act(words::RESTART_ALL.get(lang), "restart-all", restarts, none_down) }
-                { opener(words::LINKS_ALL.get(lang), acting.send(Command::OpenOverlay(Overlay::LinkSettings))) }
-                { opener(strings.actions().chaos, acting.send(Command::OpenOverlay(Overlay::Schedule))) }
+                { opener(words::LINKS_ALL.get(lang), context.send(Command::OpenOverlay(Overlay::LinkSettings))) }
+                { opener(strings.actions().chaos, context.send(Command::OpenOverlay(Overlay::Schedule))) }
             </>
         }
     }

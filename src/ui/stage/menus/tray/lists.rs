@@ -1,7 +1,7 @@
 //! The three lists of the tray.
 
-use super::super::choices::Maker;
-use super::super::controls::Acting;
+use super::super::choices::ItemBuilder;
+use super::super::controls::MenuContext;
 use super::super::model::Item;
 use super::super::quick::of_link;
 use super::super::words;
@@ -26,10 +26,10 @@ fn add_to_group<K: PartialEq, V>(groups: &mut Vec<(K, Vec<V>)>, key: K, value: V
 }
 
 /// The node of the request that the task speaks of.
-pub(super) fn named_by_task(acting: &Acting) -> Option<NodeId> {
-    let requests = acting.run.0.borrow().requests();
-    let labels: Vec<String> = requests.iter().map(|it| it.label.get(acting.lang).to_owned()).collect();
-    Some(requests[best_match(acting.task, &labels)?].node)
+pub(super) fn named_by_task(context: &MenuContext) -> Option<NodeId> {
+    let requests = context.run.0.borrow().requests();
+    let labels: Vec<String> = requests.iter().map(|it| it.label.get(context.lang).to_owned()).collect();
+    Some(requests[best_match(context.task, &labels)?].node)
 }
 
 impl TrayChoice {
@@ -51,7 +51,7 @@ impl Parts<'_> {
 
     /// The name of a thing, which lights it on the stage, and chooses it when pressed.
     fn choice(&self, it: TrayChoice, face: String, label: String, is_faulty: bool) -> Html {
-        let (pick, is_chosen, point) = (it.pick(), it == self.chosen, &self.acting.on_point);
+        let (pick, is_chosen, point) = (it.pick(), it == self.chosen, &self.context.on_point);
         let press = self.on_choose.reform(move |_| if is_chosen { TrayChoice::Network } else { it.clone() });
         html! {
             <button key={pick.map(tag).unwrap_or_default()} type="button" data-thing={pick.map(tag)} aria-label={label}
@@ -62,32 +62,32 @@ impl Parts<'_> {
 
     /// A row for each node that has requests. A node that is down keeps its row, so that no button moves.
     pub(super) fn requests(&self, first: Option<NodeId>) -> Html {
-        let (acting, run) = (self.acting, self.acting.run.0.borrow());
+        let (context, run) = (self.context, self.context.run.0.borrow());
         let mut rows: Vec<(NodeId, Vec<Item>)> = Vec::new();
         for choice in run.requests() {
             let node = choice.node;
-            let item = Maker { session: &**run, pick: Pick::Node(node), lang: acting.lang }.request(choice);
+            let item = ItemBuilder { session: &**run, pick: Pick::Node(node), lang: context.lang }.request(choice);
             add_to_group(&mut rows, node, Item { refused: None, ..item });
         }
         if let Some(place) = rows.iter().position(|(id, _)| Some(*id) == first) {
             rows[..=place].rotate_right(1);
         }
         let row = |(id, items): &(NodeId, Vec<Item>)| {
-            let (pick, name) = (Pick::Node(*id), acting.name(*id));
-            let is_off = acting.staging.scene.nodes.get(id.index()).is_some_and(|node| node.vital != Vital::Up);
+            let (pick, name) = (Pick::Node(*id), context.name(*id));
+            let is_off = context.staging.scene.nodes.get(id.index()).is_some_and(|node| node.vital != Vital::Up);
             html! {
                 <div key={id.0} class="tray__row" role="group" aria-label={name.clone()} aria-disabled={is_off.then_some("true")}
-                    onpointerenter={acting.on_point.reform(move |_| Some(pick))} onfocusin={acting.on_point.reform(move |_| Some(pick))}>
-                    <b>{ name }</b><div>{ acting.items(pick, items) }</div>
+                    onpointerenter={context.on_point.reform(move |_| Some(pick))} onfocusin={context.on_point.reform(move |_| Some(pick))}>
+                    <b>{ name }</b><div>{ context.items(pick, items) }</div>
                 </div>
             }
         };
-        html! { if rows.is_empty() { <p>{ words::NO_REQUESTS.get(acting.lang) }</p> } else { { for rows.iter().map(row) } } }
+        html! { if rows.is_empty() { <p>{ words::NO_REQUESTS.get(context.lang) }</p> } else { { for rows.iter().map(row) } } }
     }
 
     /// A row for the messages that say the same. Periodic ones are last.
     pub(super) fn messages(&self) -> Html {
-        let (staging, strings) = (&self.acting.staging, self.acting.strings());
+        let (staging, strings) = (&self.context.staging, self.context.strings());
         let mut rows: Vec<(String, Vec<&SceneMessage>)> = Vec::new();
         for is_periodic in [false, true] {
             let all = staging.scene.messages.iter().zip(&staging.capsules);
@@ -106,9 +106,9 @@ impl Parts<'_> {
         }
         let row = |(said, messages): &(String, Vec<&SceneMessage>)| {
             let each = messages.iter().map(|message| {
-                let way = format!("{}→{}", self.acting.name(message.from), self.acting.name(message.to));
+                let way = format!("{}→{}", self.context.name(message.from), self.context.name(message.to));
                 let face = if message.held { fill(strings.held, &[&way]) } else { way };
-                let name = [said.as_str(), self.acting.lang.pick(", ", "，"), &face].concat();
+                let name = [said.as_str(), self.context.lang.pick(", ", "，"), &face].concat();
                 self.choice(TrayChoice::Messages(vec![message.id], name.clone()), face, name, message.held)
             });
             let all = (messages.len() > 1).then(|| {
@@ -123,7 +123,7 @@ impl Parts<'_> {
 
     /// The nodes, and the links that leave the chosen one.
     pub(super) fn nodes(&self) -> Html {
-        let nodes = &self.acting.staging.scene.nodes;
+        let nodes = &self.context.staging.scene.nodes;
         let chosen = if let TrayChoice::Node(id) = self.chosen { Some(id) } else { None };
         let is_shown =
             |node: &&SceneNode| nodes.len() <= NODES_BESIDE_LINKS_MAX || chosen.is_none_or(|id| id == node.id);
@@ -133,28 +133,28 @@ impl Parts<'_> {
         html! {
             <div class="tray__nodes">
                 <>{ for nodes.iter().filter(is_shown).map(name) }</>
-                if let Some(id) = chosen { { self.links_from(id) } } else { <p>{ self.acting.strings().choose_node }</p> }
+                if let Some(id) = chosen { { self.links_from(id) } } else { <p>{ self.context.strings().choose_node }</p> }
             </div>
         }
     }
 
     /// Each link can be cut both ways, or only on the way out.
     fn links_from(&self, id: NodeId) -> Html {
-        let (acting, staging) = (self.acting, &self.acting.staging);
-        let run = acting.run.0.borrow();
+        let (context, staging) = (self.context, &self.context.staging);
+        let run = context.run.0.borrow();
         let own = staging.scene.links.iter().filter(|link| link.a == id || link.b == id);
         let acts = own.flat_map(|link| {
             let (pick, other) = (Pick::Link(link.a, link.b), if link.a == id { link.b } else { link.a });
-            let make = Maker { session: &**run, pick, lang: acting.lang };
-            let [mut both, from_a, from_b] = of_link(&make, link, (&acting.name(link.a), &acting.name(link.b)));
-            both.label += &format!(" {}⇄{}", acting.name(id), acting.name(other));
+            let builder = ItemBuilder { session: &**run, pick, lang: context.lang };
+            let [mut both, from_a, from_b] = of_link(&builder, link, (&context.name(link.a), &context.name(link.b)));
+            both.label += &format!(" {}⇄{}", context.name(id), context.name(other));
             [both, if link.a == id { from_a } else { from_b }].map(|act| (Some(pick), act))
         });
         let buttons = acts.map(|(pick, act)| {
             let is_cut = matches!(act.inputs[0], Input::Heal(..));
             html! {
-                <button type="button" class={classes!("btn", "tray__link", is_cut.then_some("choice--faulty"))} onclick={acting.press(act.inputs)}
-                    onpointerenter={acting.on_point.reform(move |_| pick)} onfocus={acting.on_point.reform(move |_| pick)}>{ act.label }</button>
+                <button type="button" class={classes!("btn", "tray__link", is_cut.then_some("choice--faulty"))} onclick={context.press(act.inputs)}
+                    onpointerenter={context.on_point.reform(move |_| pick)} onfocus={context.on_point.reform(move |_| pick)}>{ act.label }</button>
             }
         });
         buttons.collect()

@@ -3,7 +3,7 @@
 mod acts;
 mod lists;
 
-use super::controls::Acting;
+use super::controls::MenuContext;
 use super::words;
 use crate::ui::browser::focus::{focus_on, is_on_page};
 use crate::ui::model::command::Command;
@@ -13,33 +13,33 @@ use yew::prelude::*;
 
 /// What the parts of the tray are drawn from.
 struct Parts<'a> {
-    acting: &'a Acting,
+    context: &'a MenuContext,
     chosen: TrayChoice,
     on_choose: Callback<TrayChoice>,
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub acting: Acting,
+    pub context: MenuContext,
     pub chosen: TrayChoice,
     pub on_choose: Callback<TrayChoice>,
 }
 
 #[component]
-pub fn Tray(Props { acting, chosen, on_choose }: &Props) -> Html {
-    let (strings, lang) = (acting.strings(), acting.lang);
-    let flying = || acting.staging.scene.messages.iter().filter(|message| message.lost.is_none());
+pub fn Tray(Props { context, chosen, on_choose }: &Props) -> Html {
+    let (strings, lang) = (context.strings(), context.lang);
+    let flying = || context.staging.scene.messages.iter().filter(|message| message.lost.is_none());
     // A phone shows one list at a time.
     let tab = use_state(|| match chosen {
         TrayChoice::Messages(..) => "messages",
-        _ if acting.run.0.borrow().requests().is_empty() => "nodes",
+        _ if context.run.0.borrow().requests().is_empty() => "nodes",
         _ => "requests",
     });
     // Decided once, since labels change with the run.
-    let first = *use_memo((), |()| lists::named_by_task(acting));
+    let first = *use_memo((), |()| lists::named_by_task(context));
     let (on_click, on_choose) = use_focus(chosen.clone(), on_choose);
     let on_key =
-        acting.on.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(Command::ToggleTray));
+        context.on.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(Command::ToggleTray));
     let tab_button = |id: &'static str, label: String| {
         let (set, on_choose) = (tab.setter(), on_choose.clone());
         let onclick = move |_| {
@@ -48,10 +48,10 @@ pub fn Tray(Props { acting, chosen, on_choose }: &Props) -> Html {
         };
         html! { <button type="button" data-tab={id} aria-pressed={(*tab == id).to_string()} {onclick}>{ label }</button> }
     };
-    let parts = Parts { acting, chosen: chosen.clone(), on_choose: on_choose.clone() };
+    let parts = Parts { context, chosen: chosen.clone(), on_choose: on_choose.clone() };
     html! {
         <section class="tray" data-role="tray" data-shown={*tab} aria-label={strings.tray} tabindex="-1"
-            onclick={on_click} onkeydown={move |event| _ = on_key.emit(event)} onpointerleave={acting.on_point.reform(parts.lit())}>
+            onclick={on_click} onkeydown={move |event| _ = on_key.emit(event)} onpointerleave={context.on_point.reform(parts.lit())}>
             <div class="tray__tabs">
                 { tab_button("requests", words::REQUESTS.get(lang).to_owned()) }
                 { tab_button("messages", format!("{} {}", strings.messages, flying().count())) }
