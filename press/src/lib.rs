@@ -5,6 +5,7 @@ pub mod code;
 pub mod formula;
 pub mod glossary;
 pub mod looks;
+mod luck;
 pub mod marks;
 pub mod prose;
 pub mod rust;
@@ -21,12 +22,14 @@ pub fn texts(lessons: &Path) -> Result<Vec<Text>, String> {
     for folder in folders(lessons)? {
         let lesson = lesson_name(&folder)?;
         let glossary = glossary_of(&folder)?;
+        let first = texts.len();
         for (index, (_, tag)) in FILES.into_iter().enumerate() {
             let path = folder.join(format!("{tag}.md"));
             let source = read(&path, "every lesson has its prose in en.md and zh-CN.md")?;
             let path = path.display().to_string();
             texts.push(text(&lesson, &glossary, index, (&path, &source))?);
         }
+        luck::check_languages(&texts[first..])?;
     }
     Ok(texts)
 }

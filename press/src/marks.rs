@@ -8,6 +8,8 @@ use std::ops::Range;
 /// The forms of one language, longest first, as the longest wins.
 pub struct Forms<'a> {
     forms: Vec<Known<'a>>,
+    /// The language's place in [`crate::prose::FILES`].
+    pub(crate) lang: usize,
 }
 
 /// A form or a plain phrase.
@@ -57,7 +59,7 @@ impl<'a> Forms<'a> {
             .collect();
         forms.extend(glossary.plain[lang].iter().map(|words| Known { words, term: None, on_request: false }));
         forms.sort_by_key(|known| std::cmp::Reverse(known.words.len()));
-        Self { forms }
+        Self { lang, forms }
     }
 
     /// Returns the events with the terms marked, and the names of those terms in order of first occurrence. In plain

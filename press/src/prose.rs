@@ -1,7 +1,7 @@
 //! From Markdown to HTML: pure functions that `tests/it/prose/` tests.
 
-use crate::formula;
 use crate::marks::Forms;
+use crate::{formula, luck};
 use pulldown_cmark::{CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -121,6 +121,9 @@ pub fn sections(file: &str, source: &str, forms: &Forms) -> Result<Vec<Section>,
         if section.html.trim().is_empty() {
             return fail("a section with nothing in it");
         }
+        if has_class(event, luck::CLASS) {
+            section.html = luck::with_note(&section.html, forms.lang);
+        }
         sections.push(section);
         rest = after;
     }
@@ -146,10 +149,12 @@ fn reachable(html: &str, terms: &[String]) -> String {
 /// Whether terms are marked only on request in the section that begins with this event. That applies to headings with
 /// the class `.plain`, the notes for teachers, and the sources.
 fn is_plain(event: &Event, id: &str) -> bool {
-    let Event::Start(Tag::Heading { classes, .. }) = event else {
-        return false;
-    };
-    ["teach", "sources"].contains(&id) || classes.iter().any(|class| class.as_ref() == PLAIN)
+    ["teach", "sources"].contains(&id) || has_class(event, PLAIN)
+}
+
+/// Whether this event begins a heading with that class.
+fn has_class(event: &Event, name: &str) -> bool {
+    matches!(event, Event::Start(Tag::Heading { classes, .. }) if classes.iter().any(|class| class.as_ref() == name))
 }
 
 /// The class of the heading of a section whose terms are not marked.
@@ -223,9 +228,14 @@ fn headings(file: &str, source: &str, events: &[Placed], seen: &mut BTreeSet<Str
             continue;
         };
         let at = format!("{file}:{}", line(source, range));
-        let is_known = |class: &CowStr| *level == HeadingLevel::H2 && class.as_ref() == PLAIN;
+        let is_question = id.as_deref().is_some_and(|id| kind(id) == "predict");
+        let allowed: &[&str] = if is_question { &[PLAIN, luck::CLASS] } else { &[PLAIN] };
+        let is_known = |class: &CowStr| *level == HeadingLevel::H2 && allowed.contains(&&**class);
         if let Some(class) = classes.iter().find(|class| !is_known(class)) {
-            return Err(format!("{at}: the class `.{class}`; a section may have `.{PLAIN}`, and nothing else"));
+            return Err(format!(
+                "{at}: the class `.{class}`; a section may have `.{PLAIN}`, and only a section `predict.ID` may have `.{}`",
+                luck::CLASS
+            ));
         }
         let Some(id) = id else {
             return Err(format!("{at}: a heading without an id; write `## Title {{#id}}`"));

@@ -130,6 +130,8 @@ tables! {
         "程序复制这个系统，从此刻起向前运行，由此得出答案。";
     predict_right: "Right.", "答对了。";
     predict_wrong: "Not this time.", "这次不对。";
+    predict_lucky: "You guessed it.", "猜中了。";
+    predict_unlucky: "This run goes another way.", "这次运行出现了另一种结果。";
     predict_answer: "What happens: {0}", "结果是：{0}";
     predict_skip: "Go on without answering", "不回答，继续";
     predict_go_on: "Go on and see", "继续，看结果";

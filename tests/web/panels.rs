@@ -397,6 +397,18 @@ async fn a_question_explains_itself_only_once_answered() {
     assert_eq!(card.text(".option--wrong"), "S2");
     click(&card.named(EN.actions().predict_go_on)).await;
     assert_eq!(acts.borrow().last(), Some(&Act::PassQuestion));
+
+    let of_luck = |answer| {
+        let prediction =
+            PredictionView { id: "quorum", options: vec![Text::new("A1", "A1"), Text::new("A2", "A2")], answer };
+        let prose = Prose(crate::common::words::of("paxos", Lang::En));
+        drawn(move || prediction_card(Lang::En, &prediction, prose, &Callback::noop()))
+    };
+    card.update(of_luck(None)).await;
+    assert!(card.text("section").contains("The answer depends on chance."));
+    card.update(of_luck(Some(answer))).await;
+    assert!(card.text("[role=status]").starts_with("This run goes another way."));
+    assert_eq!(card.text(".option--guessed:not(.option--wrong, :has(svg))"), "A2");
 }
 
 #[wasm_bindgen_test]

@@ -17,7 +17,7 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
     let parts = QuestionProse::parse(html);
     let options = prediction.options.iter().enumerate();
     let options = options.map(|(index, text)| {
-        let (class, sign) = standing(index, prediction.answer);
+        let (class, sign) = option_look(index, prediction.answer, parts.is_luck());
         html! {
             <li>
                 <button type="button" class={class} disabled={prediction.answer.is_some()}
@@ -48,6 +48,12 @@ pub fn standing(index: usize, answer: Option<Answer>) -> (&'static str, Option<S
     }
 }
 
+/// Like [`standing`], but where the answer depends on chance, a guess that missed is only shown as chosen.
+pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: bool) -> (&'static str, Option<Sign>) {
+    let has_missed = answer.is_some_and(|answer| answer.chosen == index && answer.right != index);
+    if is_luck && has_missed { ("btn option option--guessed", None) } else { standing(index, answer) }
+}
+
 fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let go_on = on.reform(|_: MouseEvent| Command::DismissQuestion);
@@ -63,9 +69,15 @@ fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &C
     };
     let right = prediction.options.get(answer.right);
     let right = right.map(|text| text.get(lang)).unwrap_or_default();
+    let actions = strings.actions();
+    let (hit, miss) = if parts.is_luck() {
+        (actions.predict_lucky, actions.predict_unlucky)
+    } else {
+        (actions.predict_right, actions.predict_wrong)
+    };
     let (word, reply) = match answer.chosen {
-        chosen if chosen == answer.right => (strings.actions().predict_right, None),
-        chosen if chosen < prediction.options.len() => (strings.actions().predict_wrong, parts.feedback_on(chosen)),
+        chosen if chosen == answer.right => (hit, None),
+        chosen if chosen < prediction.options.len() => (miss, parts.feedback_on(chosen)),
         _ => ("", None),
     };
     html! {

@@ -67,6 +67,16 @@ impl QuestionProse {
         Self { question, answer, feedback }
     }
 
+    /// The note that ends a question whose answer depends on chance. `press/src/luck.rs` writes it.
+    pub fn luck_note(self) -> Option<&'static str> {
+        self.question.find("<p data-luck>").map(|at| &self.question[at..])
+    }
+
+    /// Whether the answer depends on chance, so that no guess may be called wrong.
+    pub fn is_luck(self) -> bool {
+        self.luck_note().is_some()
+    }
+
     /// The feedback for a reader who chose this option wrongly. The list items match the options in order, and the last
     /// item also covers any remaining options.
     pub fn feedback_on(self, option: usize) -> Option<&'static str> {
@@ -79,4 +89,20 @@ impl QuestionProse {
 /// Splits a section at its horizontal rule, into a question and its answer.
 pub fn halves(html: &'static str) -> (&'static str, &'static str) {
     html.split_once("<hr />").unwrap_or((html, ""))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Lang;
+
+    #[test]
+    fn only_a_question_of_luck_has_the_note() {
+        let note = |lesson, id| {
+            let (_, html) = Prose(crate::lessons::prose(lesson, Lang::En)).get(id).unwrap();
+            QuestionProse::parse(html).luck_note()
+        };
+        assert!(note("paxos", "predict.quorum").unwrap().ends_with("depends on chance.</strong></p>\n"));
+        assert_eq!(note("raft", "predict.longer-log"), None);
+    }
 }

@@ -31,11 +31,13 @@ pub(super) fn answer_key<'a>(passages: impl Iterator<Item = &'a Passage>, prose:
 /// The title and the answer of one question. `None` if the prose has no such section.
 fn entry(prose: Prose, section_id: &str, right_option: Option<String>) -> Option<Html> {
     let (title, html) = prose.get(section_id)?;
+    let parts = QuestionProse::parse(html);
     Some(html! {
         <li>
             <h3>{ title }</h3>
+            { parts.luck_note().map(prose_text) }
             if let Some(sentence) = right_option { <p>{ sentence }</p> }
-            { prose_text(QuestionProse::parse(html).answer) }
+            { prose_text(parts.answer) }
         </li>
     })
 }

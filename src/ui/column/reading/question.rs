@@ -6,7 +6,7 @@ use crate::session::Answer;
 use crate::strings::ReadingStrings;
 use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::browser::settings::use_prefs;
-use crate::ui::column::predict::standing;
+use crate::ui::column::predict::option_look;
 use crate::ui::model::reading::Question;
 use crate::ui::widgets::icons::icon;
 use std::rc::Rc;
@@ -63,7 +63,8 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let parts = QuestionProse::parse(html);
     let right = question.answer.map_or(0, |answer| answer.right);
     let options = question.options.iter().enumerate().map(|(index, text)| {
-        let ((class, sign), set) = (standing(index, chosen.map(|chosen| Answer { chosen, right })), chosen.setter());
+        let (class, sign) = option_look(index, chosen.map(|chosen| Answer { chosen, right }), parts.is_luck());
+        let set = chosen.setter();
         html! {
             <li><button type="button" {class} onclick={move |_| set.set(Some(index))}>{ sign.map(icon) }{ text.get(lang) }</button></li>
         }
@@ -72,9 +73,11 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let figure = figure
         .clone()
         .map(|figure| html! { <figure class="reader__figure" data-role="figure"><Drawing {figure} /></figure> });
-    let verdict = chosen.map(|chosen| if chosen == right { strings.right } else { strings.wrong });
-    let outcome =
-        question.options.get(right).map(|text| fill(prefs.strings().actions().predict_answer, &[text.get(lang)]));
+    let actions = prefs.strings().actions();
+    let (hit, miss) =
+        if parts.is_luck() { (actions.predict_lucky, actions.predict_unlucky) } else { (strings.right, strings.wrong) };
+    let verdict = chosen.map(|chosen| if chosen == right { hit } else { miss });
+    let outcome = question.options.get(right).map(|text| fill(actions.predict_answer, &[text.get(lang)]));
     html! {
         <Disclosure {title} asked={parts.question} {figure} is_open={chosen.is_some()}
             options={html! { <>{ options }<p class="unseen" role="status">{ verdict }</p></> }}>

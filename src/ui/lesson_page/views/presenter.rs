@@ -6,7 +6,7 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::awake::Awake;
 use crate::ui::browser::prose::{QuestionProse, first_sentence, prose_text};
 use crate::ui::browser::sheet::Sheet;
-use crate::ui::column::predict::standing;
+use crate::ui::column::predict::option_look;
 use crate::ui::column::story::{Showing, sentences};
 use crate::ui::lesson_page::remote::Remote;
 use crate::ui::model::command::Command;
@@ -124,9 +124,9 @@ fn position(view: &View, model: &LessonModel) -> Option<String> {
 fn question(view: &View) -> Option<Html> {
     let question = view.snapshot.question.as_ref().filter(|_| view.player.questions().is_shown())?;
     let (title, html) = view.player.prose()?.get(&format!("predict.{}", question.id)).unwrap_or_default();
-    let QuestionProse { question: text, answer: explanation, .. } = QuestionProse::parse(html);
+    let parts = QuestionProse::parse(html);
     let options = question.options.iter().enumerate().map(|(index, option)| {
-        let (option_class, _icon) = standing(index, question.answer);
+        let (option_class, _icon) = option_look(index, question.answer, parts.is_luck());
         html! {
             <li>
                 <button type="button" class={option_class} disabled={question.answer.is_some()}
@@ -144,12 +144,12 @@ fn question(view: &View) -> Option<Html> {
     Some(html! {
         <section class="predict hall__question" tabindex="-1" aria-labelledby="predict-title">
             <h2 id="predict-title">{ title }</h2>
-            if right_option.is_none() { { prose_text(text) } }
+            if right_option.is_none() { { prose_text(parts.question) } }
             <ol class="predict__options">{ for options }</ol>
             <div role="status">
                 if let Some(option) = right_option {
                     <p><strong>{ fill(view.strings.actions().predict_answer, &[option.get(view.lang)]) }</strong></p>
-                    { prose_text(explanation) }
+                    { prose_text(parts.answer) }
                 }
             </div>
             <button type="button" class="btn btn--primary predict__go" title="Page Down" onclick={view.send(next)}>{ label }</button>
