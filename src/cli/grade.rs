@@ -63,7 +63,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
             if syllabus.is_empty() {
                 warn(&say!(
                     "seeds were not checked, so a run that was copied from a classmate earns its point; give the course's link with --course",
-                    "没有核对种子，因此从同学那里抄来的运行也会得分；请用 --course 给出课程安排的链接"
+                    "没有核对种子，因此从同学那里抄来的运行也会得分；请用 --course 给出课程的链接"
                 ));
             }
             account += &(lang().pick(" ", "").to_owned() + &scale.words(&marks, lang()));

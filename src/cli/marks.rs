@@ -23,22 +23,22 @@ pub(super) fn syllabus(args: &GradeArgs) -> Result<Syllabus, Failure> {
         Failure::Input(match trouble {
             Trouble::Damaged => say!(
                 "the course's link is damaged; copy all of it from the page for teachers, and put it in quotes",
-                "课程安排的链接已损坏；请从教师页面完整复制，并加上引号"
+                "课程的链接已损坏；请从教师页面完整复制，并加上引号"
             ),
             Trouble::Newer => say!(
                 "the course's link is of a newer version; grade with that version",
-                "课程安排的链接来自更新的版本；请用那个版本评分"
+                "课程的链接来自更新的版本；请用那个版本评分"
             ),
         })
     })?;
     if let Some(why) = syllabus.briefs.iter().find_map(|brief| Level::of_task(&brief.task).err()) {
-        return Err(Failure::Input(say!("in the course's link, {}", "课程安排的链接有误：{}", why.get(lang()))));
+        return Err(Failure::Input(say!("in the course's link, {}", "课程的链接有误：{}", why.get(lang()))));
     }
     match crate::quizzes::lacking(&syllabus, lessons::find).join(", ") {
         lacking if lacking.is_empty() => Ok(syllabus),
         lacking => Err(Failure::Input(say!(
             "the course has {lacking}, which this version lacks; grade with the version that made it",
-            "课程安排中的 {lacking} 在这个版本中不存在；请用生成它的版本评分"
+            "课程中的 {lacking} 在这个版本中不存在；请用生成它的版本评分"
         ))),
     }
 }

@@ -25,7 +25,7 @@ tables! {
         "你正在看别人的一次运行。从头打开这一课，就能看到它自己的讲解。";
     said_by: "says the person who shared this run", "分享这次运行的人说";
     link_stored: "This run comes with the lesson. Watch it from the start, or step through it.",
-        "这是课程自带的一次运行。可以从头观看，也可以单步执行。";
+        "这是本课自带的一次运行。可以从头观看，也可以单步执行。";
     link_play: "Play from the start", "从头播放";
     link_too_long: "This run is too long for a link. Go back to an earlier moment and do something there: the new branch will be shorter.",
         "这次运行内容太多，放不进链接。请回到更早的时刻另做操作：从那里开始的分支更短。";

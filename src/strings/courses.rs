@@ -29,13 +29,13 @@ super::tables! {
     sheet_answers: "Guide with answers", "带答案的指南";
 
     // The list
-    name: "My courses", "我的课程安排";
+    name: "My courses", "我的课程";
     empty: "To set homework, press “New course”. Choose lessons and tasks, and give your class one link, or a SCORM package. Your courses, exams, stories and briefs will be listed here.",
-        "要布置作业，请点击“新建课程安排”。选好课和任务，给全班一个链接或一个 SCORM 课件包。你的课程安排、试卷、故事和委托都会列在这里。";
-    courses: "Courses", "课程安排";
+        "要布置作业，请点击“新建课程”。选好课和任务，给全班一个链接或一个 SCORM 课件包。你的课程、试卷、故事和委托都会列在这里。";
+    courses: "Courses", "课程";
     stories: "Stories", "故事";
     briefs: "Briefs", "委托";
-    course: "Course", "课程安排";
+    course: "Course", "课程";
     story: "Story", "故事";
     brief: "Brief", "委托";
     exam: "Exam", "试卷";
@@ -52,8 +52,8 @@ super::tables! {
     quiz_count: "{0} quizzes", "{0} 个测验";
     one_task: "1 task", "1 个任务";
     tasks: "{0} tasks", "{0} 个任务";
-    one_moment: "1 moment", "1 个片刻";
-    moments: "{0} moments", "{0} 个片刻";
+    one_moment: "1 moment", "1 个场景";
+    moments: "{0} moments", "{0} 个场景";
     your_story: "your story “{0}”", "你的故事“{0}”";
     own_seeds: "own seeds", "各自的种子";
     version: "{0} (version {1})", "{0}（版本 {1}）";
@@ -64,7 +64,7 @@ super::tables! {
     handed_out_on: "Handed out {0}", "{0}发出";
     today: "today", "今天";
     on_day: "on {0}", "{0}";
-    new_course: "New course", "新建课程安排";
+    new_course: "New course", "新建课程";
     save_all: "Save all as a file", "全部保存为文件";
     restore: "Restore from a file…", "从文件恢复……";
     try_brief: "Try it", "试玩";
@@ -78,21 +78,21 @@ super::tables! {
     brought_back: "It is back in the list.", "已恢复到列表中。";
     erased: "It was deleted for good.", "已彻底删除。";
     full: "This browser keeps at most {0} courses, as many exams and as many briefs. Save the file under “My courses”, and delete some there.",
-        "这个浏览器最多保存 {0} 份课程安排，试卷和委托的上限也各是这么多。请在“我的课程安排”中保存文件，再删除一些。";
+        "这个浏览器最多保存 {0} 门课程，试卷和委托的上限也各是这么多。请在“我的课程”中保存文件，再删除一些。";
     refused: "This browser refuses to keep some of your work. Save the file under “My courses” before you close the page.",
-        "这个浏览器拒绝保存你的部分内容。关闭页面前，请在“我的课程安排”中保存文件。";
-    no_room_for_name: "The course's link has no room for a longer name.", "课程安排的链接放不下更长的名称。";
+        "这个浏览器拒绝保存你的部分内容。关闭页面前，请在“我的课程”中保存文件。";
+    no_room_for_name: "The course's link has no room for a longer name.", "课程的链接放不下更长的名称。";
     changed_elsewhere: "This was changed or deleted in the meantime. Try again.", "这一项刚刚被修改或删除了，请重试。";
 
     // The editor
     kept_as_draft: "This course is saved under “My courses” as a draft. Once you copy or open its link, or download its package, that version is kept for grading.",
-        "这份课程安排已作为草稿保存在“我的课程安排”中。复制或打开链接、下载课件包之后，该版本会保留下来，供批改使用。";
+        "这门课程已作为草稿保存在“我的课程”中。复制或打开链接、下载课件包之后，该版本会保留下来，供批改使用。";
     kept_as_final: "This version is saved under “My courses”, for grading. A further change begins a new draft, with a new link.",
-        "这个版本已保存在“我的课程安排”中，供批改使用。再作修改会另建一份草稿，链接也会不同。";
+        "这个版本已保存在“我的课程”中，供批改使用。再作修改会另建一份草稿，链接也会不同。";
     left_out: "This version of the site does not know these parts of the course: {0}. They are left out of the link and the marks on this page. Your original link is unchanged.",
-        "当前版本的网站不认识课程安排中的这些内容：{0}。本页的链接和成绩都不包含它们。你原来的链接不受影响。";
-    to_grade: "The course to grade", "要批改的课程安排";
-    choose: "None of your courses", "不选择你的课程安排";
+        "当前版本的网站不认识课程中的这些内容：{0}。本页的链接和成绩都不包含它们。你原来的链接不受影响。";
+    to_grade: "The course to grade", "要批改的课程";
+    choose: "None of your courses", "不选择你的课程";
 
     // The file
     kept_here: "Your work is kept in this browser only. Safari deletes it after seven days of use without a visit here. {0}",

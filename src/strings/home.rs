@@ -22,8 +22,8 @@ tables! {
     hero_again: "Again", "再来一次";
     hero_fix: "Fix it: lesson 1", "解决办法：第 1 课";
     featured: "Five algorithms to know", "值得掌握的五个算法";
-    featured_note: "Each has stories, playgrounds and a lecture plan.", "每个都配有故事、动手实验和讲课方案。";
-    all_lessons: "All lessons ↓", "全部课程 ↓";
+    featured_note: "Each has stories, playgrounds and a lecture plan.", "每个都配有故事、试验场和讲课方案。";
+    all_lessons: "All lessons ↓", "各课一览 ↓";
     design: "Build a shop from parts, under a budget. Test it against incidents, and watch where it fails.",
         "在预算之内用各种部件搭一个网店，用事故检验它，看看它在哪里出问题。";
     design_won: "Levels won: {0} of {1}", "已通过 {0} 关，共 {1} 关";
@@ -31,11 +31,11 @@ tables! {
     design_story: "Watch its story first", "先看它的故事";
 
     // The map
-    no_stage_title: "All lessons: the life of a fault", "全部课程：故障的一生";
+    no_stage_title: "All lessons: the life of a fault", "各课一览：故障的一生";
     search: "Find a topic", "查找主题";
     search_example: "split brain, CAP, idempotency…", "脑裂、CAP、幂等……";
     search_found: "Stories found: {0}.", "找到 {0} 个故事。";
-    search_none: "No story has this term. Try a shorter word, or look through the lessons below.", "没有故事涉及这个词。可以换个短一些的词，或浏览下面的课程。";
+    search_none: "No story has this term. Try a shorter word, or look through the lessons below.", "没有故事涉及这个词。可以换个短一些的词，或浏览下面的各课。";
     path_show: "Show a path", "选择路线";
     path_all: "All", "全部";
     path_size: "{0} lessons, in this order. Their first stories take {1} minutes in all.", "共 {0} 课，请按顺序学习。各课的第一个故事共需 {1} 分钟。";
@@ -62,7 +62,7 @@ tables! {
     stories_finished: "finished", "已学完";
     story_card: "card {0} of {1}", "第 {0} / {1} 段";
     failure_real: "It really happened", "真实事故";
-    failure_play: "Play this failure →", "重演这次故障 →";
+    failure_play: "Play this failure →", "重放这次故障 →";
 
     // Below the map
     workshop: "Write the node, in Python", "用 Python 编写节点";
@@ -71,7 +71,7 @@ tables! {
     workshop_open: "Open the workshop →", "进入编程工坊 →";
     famous_note: "DynamoDB's retry storm, Cloudflare's half-broken switch and others, as runs that you can change.",
         "DynamoDB 的重试风暴、Cloudflare 半坏的交换机等等，都是可以动手改变的运行。";
-    famous_open: "Play a failure →", "重演一次故障 →";
+    famous_open: "Play a failure →", "重放一次故障 →";
     teach: "Teach with it", "用于教学";
     teach_note: "Lecture plans, a presenter mode for a clicker, and homework that is graded from a link.",
         "讲课方案、可用翻页笔的演示模式，以及凭链接批改的作业。";

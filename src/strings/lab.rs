@@ -34,7 +34,7 @@ tables! {
         "浏览器无法读取这个文件，请重新选择。原有内容没有变动。";
     forget: "Forget all…", "全部清除……";
     forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, the courses, stories and briefs that you made, and your name in this browser? A file that you exported here is not affected, but it holds only your name and solved tasks.",
-        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度、你制作的课程安排、故事和委托，以及你的姓名吗？从这里导出的文件不受影响，但其中只有姓名和已完成的任务。";
+        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度、你制作的课程、故事和委托，以及你的姓名吗？从这里导出的文件不受影响，但其中只有姓名和已完成的任务。";
     forget_yes: "Yes, forget everything", "确认清除";
     forget_no: "No, keep it", "取消";
     forgotten: "Everything has been forgotten.", "已全部清除。";
@@ -76,14 +76,14 @@ tables! {
     teach_paths: "Start from a path", "从一条路线开始";
     teach_path_minutes: "Their first stories take {0} minutes in all.", "各课的第一个故事共需 {0} 分钟。";
     teach_as_student: "What a student sees:", "学生看到的页面：";
-    teach_course: "Make a course", "制作课程安排";
+    teach_course: "Make a course", "制作课程";
     teach_intro: "Choose the lessons, and what your class will see of each. One link holds everything: no account is needed, and nothing is stored on a server.",
-        "选择课程，再选定班级能看到其中的哪些内容。一个链接就包含全部设置：无需账号，服务器上也不保存任何数据。";
-    teach_title: "Course title (optional)", "课程安排的标题（可不填）";
+        "选择要上的课，再选定班级能看到其中的哪些内容。一个链接就包含全部设置：无需账号，服务器上也不保存任何数据。";
+    teach_title: "Course title (optional)", "课程的标题（可不填）";
     teach_title_left: "At most {0} characters; {1} left.", "最多 {0} 个字符，还可输入 {1} 个。";
     teach_languages: "Languages", "语言";
     teach_both: "English and 中文", "中文和 English";
-    teach_lessons: "Lessons, in the order in which you tick them", "选择课程（按勾选的先后排列）";
+    teach_lessons: "Lessons, in the order in which you tick them", "选择要上的课（按勾选的先后排列）";
     teach_last_story: "One story stays ticked, unless the lesson has a quiz. Stories earn no marks, and students may skip them.",
         "没有布置测验的课至少要保留一个讲解。讲解不计分，学生可以跳过。";
     teach_tasks: "Tasks: {0}", "任务：{0}";
@@ -91,16 +91,16 @@ tables! {
     teach_result: "The link for your class", "发给班级的链接";
     teach_none: "Tick a lesson, and its link appears here.", "勾选一课后，链接会出现在这里。";
     teach_copy: "Copy the link", "复制链接";
-    teach_open: "Open the course", "打开课程安排";
+    teach_open: "Open the course", "打开课程";
 
     // A course
     teach_present: "Present this lecture", "演示这堂课";
     teach_present_lesson: "Lesson to present", "要演示的课";
     teach_withheld: "Because the solutions are hidden, the course leaves out the stories that give away one of its tasks: {0}. To keep one, tick it under its lesson.",
-        "因为隐藏了解答，会透露任务解法的讲解已从课程安排中去掉：{0}。如需保留，请在对应的课下勾选。";
+        "因为隐藏了解答，会透露任务解法的讲解已从课程中去掉：{0}。如需保留，请在对应的课下勾选。";
     teach_story: "Tell a story of your own", "讲你自己的故事";
     teach_story_note: "Collect moments from any lessons, add your own sentences and questions, and present them or share them as one link.",
-        "从各课中收集片刻，配上你自己的文字和问题，然后演示，或用一个链接分享。";
+        "从各课中收集场景，配上你自己的文字和问题，然后演示，或用一个链接分享。";
     teach_story_open: "My story", "我的故事";
     teach_stories: "Stories of your own, which earn no marks", "你自己的故事（不计分）";
     teach_story_kept: "as this browser has it now", "这个浏览器中现在的版本";
@@ -116,26 +116,26 @@ tables! {
     course_optional: "Optional experiments, which earn no marks", "选做的实验（不计分）";
     course_variants_note: "In the lesson's tab “Experiments” you can run versions of the algorithm that have a deliberate bug.", "在本课的“实验”标签页中，可以运行故意留有错误的算法版本。";
     course_hand_in: "Go to handing in", "去提交作业";
-    teach_last_course: "Use the course that you opened last", "使用最近打开的课程安排";
+    teach_last_course: "Use the course that you opened last", "使用最近打开的课程";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
     course_variants: "Broken variants: {0}", "错误变体：{0}";
-    course_change: "Change this course (for teachers)", "修改课程安排（教师）";
+    course_change: "Change this course (for teachers)", "修改课程（教师）";
     course_none: "No course has been opened in this browser yet. Open your teacher's link once, and the course will appear here.",
-        "本浏览器还没有打开过课程安排。请向授课教师索取链接，打开一次之后，就能从这里进入。";
+        "本浏览器还没有打开过课程。请向授课教师索取链接，打开一次之后，就能从这里进入。";
     course_lacks: "This version of the site lacks some of this course: {0}. Reload the page; if that does not help, tell whoever gave you the link.",
-        "当前版本的网站缺少这份课程安排中的以下内容：{0}。请刷新页面；如果仍然缺少，请告诉给你链接的人。";
+        "当前版本的网站缺少这门课程中的以下内容：{0}。请刷新页面；如果仍然缺少，请告诉给你链接的人。";
     course_damaged: "This course link is damaged: something in it is missing or changed. Ask for the whole link again. You can still open every lesson from the lesson map.",
-        "这个课程安排的链接已损坏，有内容缺失或被改动。请让对方重新发送完整的链接。你也可以从课程地图进入任何一课。";
+        "这门课程的链接已损坏，有内容缺失或被改动。请让对方重新发送完整的链接。你也可以从各课地图进入任何一课。";
     course_newer: "This course link was made by a newer version of this site. Reload the page; if that does not help, ask for the link again.",
-        "这个课程安排的链接由更新版本的网站生成。请刷新页面；如果仍然打不开，请让对方重新发送。";
+        "这门课程的链接由更新版本的网站生成。请刷新页面；如果仍然打不开，请让对方重新发送。";
 
     // A guide
     guides_minutes: "First story: {0} min", "第一个故事：{0} 分钟";
     guides_intro: "For each lesson: how to teach it, the tasks with their solutions, common mistakes, and sources. Made to be printed.",
         "每一课都有：教学建议、任务与解答、常见误解和资料来源，适合打印。";
     guide_title: "Teacher guide", "教师指南";
-    guide_lesson: "The lesson", "课程页面";
+    guide_lesson: "The lesson", "本课页面";
     guide_tasks: "Tasks, with solutions", "任务与解答";
     guide_solution: "A solution, as a run", "一种解答（可播放的运行）";
 
@@ -144,9 +144,9 @@ tables! {
         "这里的每个协议都有去掉一条规则的变体。每个变体列出：错在哪里、破坏了哪条性质、一次能看到出错的运行，以及据我们所知犯过同样错误或最接近它的真实系统。";
     famous: "Famous failures", "著名故障";
     famous_intro: "Each of these happened to a real system or was described for one. Each opens a run from a lesson with the same kind of fault: play it, stop where you like, and change what happened.",
-        "下列故障都发生在真实系统中，或是对真实系统的分析。点开任何一个，就能看到课程中同类故障的一次运行：可以播放、随时停下，亲手改写经过。";
+        "下列故障都发生在真实系统中，或是对真实系统的分析。点开任何一个，就能看到某一课中同类故障的一次运行：可以播放、随时停下，亲手改写经过。";
     famous_source: "Source:", "来源：";
-    broken_all: "All lessons", "全部课程";
+    broken_all: "All lessons", "所有课";
     broken_here: "Link to: {0}", "链接到：{0}";
     broken_breaks: "What it breaks", "破坏的性质";
     broken_found: "With the settings of this command, random faults find it within {0} runs:",
@@ -168,7 +168,7 @@ tables! {
         "其中一次运行达到了 150,000 步的上限（故障、请求或消息极多时上限更低），所以全部停在这里。重新开始即可继续。";
     compare_own: "Your own runs", "你自己的运行";
     compare_own_how: "In a lesson, choose the settings, do what you like, and copy the link under Share. Do the same with other settings. Paste both links here.",
-        "在课程中选好设置，做你想做的事，再从“分享”中复制链接。换一种设置，再复制一个。把两个链接粘贴到这里。";
+        "在一课中选好设置，做你想做的事，再从“分享”中复制链接。换一种设置，再复制一个。把两个链接粘贴到这里。";
     compare_own_happens: "Each run has the settings of its link. The seed, and everything that was done, come from the first link.",
         "每次运行使用各自链接中的设置；种子和所做的操作都取自第一个链接。";
     compare_first: "First link", "第一个链接";

@@ -8,7 +8,7 @@ tables! {
     MoreStrings
 
     keys_setting: "Keyboard shortcuts", "键盘快捷键";
-    start_setting: "Open lessons paused, at the start of the story", "打开课程时停在讲解开头，不自动播放";
+    start_setting: "Open lessons paused, at the start of the story", "打开一课时停在讲解开头，不自动播放";
     explained: "In more depth", "深入讲解";
     loss: "Loss", "丢失率";
     duplication: "Duplication", "重复率";
@@ -70,7 +70,7 @@ tables! {
     hand_in_note: "Send this text to your teacher, or save it as a file to upload. Each line has your name, a task, and the link of the run that solved it.",
         "请把这段文字交给老师，或保存为文件后上传。每一行包含你的姓名、一个任务，以及完成该任务的那次运行的链接。";
     instructions: "Your teacher's instructions", "老师的要求";
-    hand_in_more: "If the course has further tasks:", "如果课程安排里还有别的任务：";
+    hand_in_more: "If the course has further tasks:", "如果课程里还有别的任务：";
     hand_in_rest: "hand them all in at once", "一次提交全部任务";
     hand_in_text: "What to send", "要提交的文字";
     hand_in_save: "Save as a file", "保存为文件";
@@ -135,7 +135,7 @@ tables! {
     qr_too_long: "This run is too long for a code that can be scanned from the back row. Share its link instead, or go back to an earlier moment and begin again from there.",
         "这次运行太长，做成二维码后排会扫不清。请改为分享链接，或者回到更早的时刻另做操作。";
     link_long: "This link has {0} characters, and a learning platform’s field for links may refuse more than 2,000. Put it into the text of a page or a document instead. A story can also be shared as a file, and a course as a SCORM package.",
-        "这个链接有 {0} 个字符，而学习平台的链接栏可能不接受超过 2,000 个字符的链接。请把它放进页面或文档的正文里。故事也可以用文件分享，课程安排也可以做成 SCORM 课件包。";
+        "这个链接有 {0} 个字符，而学习平台的链接栏可能不接受超过 2,000 个字符的链接。请把它放进页面或文档的正文里。故事也可以用文件分享，课程也可以做成 SCORM 课件包。";
     link_only_here: "Other machines cannot open a link to this address. Start the server on a network with “netsplit serve --host 0.0.0.0” and reload this page, or put the site on a host.",
         "其他设备打不开指向这个地址的链接。请接入网络，用“netsplit serve --host 0.0.0.0”启动服务器并刷新本页，或者把网站部署到主机上。";
     link_in_room: "The link names this machine's address in its network. It opens only in that network, and while the server runs.",

@@ -13,7 +13,7 @@ tables! {
     promise: "Learn distributed systems by breaking them.", "亲手制造故障，看懂分布式系统。";
     skip_to_content: "Skip to the content", "跳到正文";
     skip_to_next: "Skip to the next action", "跳到下一步操作";
-    bar_lessons: "Lessons", "课程";
+    bar_lessons: "Lessons", "各课";
     bar_famous: "Famous failures", "著名故障";
     bar_design: "Design a system", "设计一个系统";
     bar_lab: "Lab", "实验室";
@@ -25,12 +25,12 @@ tables! {
     broken: "Broken on purpose", "故意出错";
     compare: "Side by side", "并排比较";
     history_check: "History check", "历史检查";
-    course: "The course", "课程安排";
+    course: "The course", "课程";
     minutes: "{0} min", "{0} 分钟";
 
     // Bar, settings
     bar: "Site", "站点";
-    lesson_map: "Lesson map", "课程地图";
+    lesson_map: "Lesson map", "各课地图";
     theme_auto: "Theme: match device", "主题：跟随设备";
     theme_light: "Theme: light", "主题：浅色";
     theme_dark: "Theme: dark", "主题：深色";
@@ -39,7 +39,7 @@ tables! {
     help: "Help", "帮助";
 
     // Not found, loading, missing content
-    lesson_coming: "Loading the lesson…", "正在加载课程……";
+    lesson_coming: "Loading the lesson…", "正在加载本课……";
     lesson_missing: "This lesson is not saved on this device and could not be loaded. Check the connection, then try again.",
         "本机没有保存这一课，也未能加载。请检查网络连接，然后重试。";
     words_coming: "Loading the text…", "正在加载课文……";
@@ -53,7 +53,7 @@ tables! {
     not_found_title: "Page not found", "找不到这个页面";
     not_found: "The address may be mistyped, or the lesson may not exist yet.",
         "地址可能写错了，或者这一课还没有上线。";
-    to_home: "Go to the lesson map", "去课程地图";
+    to_home: "Go to the lesson map", "去各课地图";
 
     // Transport
     play: "Run", "运行";

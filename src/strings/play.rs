@@ -118,5 +118,5 @@ tables! {
     lecture_story: "Story {0} of {1}", "故事 {0} / {1}";
     lecture_playground: "playground", "试验场";
     lecture_over: "End of the lecture", "本堂课到此结束";
-    lecture_again: "Replay it, and break it yourself:", "可以在这里重看，并亲手制造故障：";
+    lecture_again: "Replay it, and break it yourself:", "可以在这里重放，并亲手制造故障：";
 }

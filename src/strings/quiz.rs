@@ -11,15 +11,15 @@ super::tables! {
     see_answers: "See the answers", "查看作答";
     attempt: "Quiz, attempt {0}", "测验，第 {0} 次作答";
     review: "{0}, attempt {1}: {2} of 10 right", "{0}，第 {1} 次作答：10 题答对 {2} 题";
-    to_course: "Back to the course", "返回课程安排";
-    passed: "You have passed. Hand the quiz in from the course’s page, or your teacher will not get it.", "你已通过测验。请到课程安排页面提交，否则老师收不到。";
+    to_course: "Back to the course", "返回课程";
+    passed: "You have passed. Hand the quiz in from the course’s page, or your teacher will not get it.", "你已通过测验。请到课程页面提交，否则老师收不到。";
     passed_in_lms: "You have passed, and earned the point.", "你已通过测验，得到了这一分。";
     failed: "You need nine right answers. The next attempt has other questions.", "需要答对九道题。下一次作答会换一批题目。";
     cannot_pass: "You can no longer pass this attempt. You can try again after its last question.", "这次作答已无法通过。答完最后一题后可以重做。";
     again: "Try again", "再做一次";
     moved_on: "This quiz has changed in another tab, so your last press did not count.", "这个测验在另一个标签页中有了变化，所以你刚才的操作没有生效。";
     unkept: "This browser refuses to store your answers. Finish and hand in before you reload or close this page.", "浏览器拒绝保存你的作答。请先做完并提交，再刷新或关闭本页。";
-    not_set: "This address has no course that sets this quiz. Open the course’s link, and start the quiz there.", "这个地址没有附带布置该测验的课程安排。请打开课程安排的链接，从那里开始测验。";
+    not_set: "This address has no course that sets this quiz. Open the course’s link, and start the quiz there.", "这个地址没有附带布置该测验的课程。请打开课程的链接，从那里开始测验。";
     damaged: "This link does not hold a finished quiz. It may be damaged, so copy the whole link again.", "这个链接里没有做完的测验。它可能已损坏，请重新复制完整的链接。";
     lacking: "This version of the site lacks some of this quiz’s questions. Reload the page; if that does not help, tell whoever gave you the link.",
         "这个版本的网站缺少该测验的部分题目。请刷新页面；如果仍然不行，请告诉给你链接的人。";

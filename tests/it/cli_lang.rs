@@ -108,7 +108,7 @@ fn what_is_wrong_is_said_in_the_language_too() {
         let output = fed(program().args(args).args(["--lang", "zh"]), input.as_bytes());
         assert_refused(&output, args, expect);
     };
-    read(&["grade", "-", "--course", "l=raft"], "", "课程安排的链接已损坏");
+    read(&["grade", "-", "--course", "l=raft"], "", "课程的链接已损坏");
     read(&["lin", "--model", "lock", "-"], "0 ok :acquire nil", "漏写了冒号");
     let output = fed(program().args(["run", "--lang", "tlh", "raft"]), b"");
     assert_refused(&output, &[], "write en or zh-CN");

@@ -15,6 +15,7 @@ mod size;
 mod skips;
 mod source;
 mod storage;
+mod terms;
 mod test_programs;
 mod text;
 
@@ -98,6 +99,7 @@ fn the_house_is_tidy() {
     let mut all: Vec<Breach> = files.iter().flat_map(|(path, text)| breaches(path, text)).collect();
     all.extend(lessons::breaches(&files));
     all.extend(page::breaches(&files));
+    all.extend(terms::breaches(&files));
     all.extend(test_programs::breaches(&files));
     let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
     all.extend(names::breaches(&paths));

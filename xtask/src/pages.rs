@@ -134,7 +134,7 @@ fn not_found(links: &Links) -> String {
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\"><meta name=\"color-scheme\" content=\"light dark\">\n\
          <title>Netsplit</title><main>\n<h1>There is no page at this address.</h1><p><a href=\"{root}\">All lessons</a></p>\n\
-         <p lang=\"zh-CN\">这个地址没有页面。<a href=\"{root}\">全部课程</a></p>\n</main></html>\n"
+         <p lang=\"zh-CN\">这个地址没有页面。<a href=\"{root}\">各课一览</a></p>\n</main></html>\n"
     )
 }
 

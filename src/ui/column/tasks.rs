@@ -30,7 +30,7 @@ static TASKLESS: Text = Text::new(
 );
 static FOREIGN_SEED: Text = Text::new(
     "This run does not have one of your seeds, so it does not count in this course.",
-    "这次运行用的不是你的种子，在本课程安排中不计分。",
+    "这次运行用的不是你的种子，在本课程中不计分。",
 );
 
 /// Brings the reader to their task, unless they have just chosen this tab.

@@ -8,7 +8,7 @@ use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
-static PAGE: Text = Text::new("In a lesson", "在课程中");
+static PAGE: Text = Text::new("In a lesson", "在一课中");
 static PLACES: [Text; 4] = [
     Text::new(
         "Press a node, a link or a message to break it. “Break or send” lists them in words, with every request, and holds the clock until you press Run.",
@@ -20,7 +20,7 @@ static PLACES: [Text; 4] = [
     ),
     Text::new(
         "The lesson's name in the bar opens its stories, its cards and the way to the other lessons.",
-        "顶栏里的课程名可以打开本课的各段讲解、各张卡片，以及其他课程的入口。",
+        "顶栏里的课名可以打开本课的各段讲解、各张卡片，以及其他各课的入口。",
     ),
     Text::new(
         "The menu in the bar has sharing, the settings, every speed, and a new start.",

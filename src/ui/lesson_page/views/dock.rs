@@ -14,7 +14,7 @@ use crate::ui::stage::transport::{self, Speeds, play_button};
 use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use yew::prelude::*;
 
-static AGAIN: Text = Text::new("Show it again", "再看一遍");
+static AGAIN: Text = Text::new("Show it again", "重放");
 static TRAY: Text = Text::new("Break or send", "故障与请求");
 
 pub fn dock(view: &View) -> Html {

@@ -24,7 +24,7 @@ use kit::session::LogReader;
 use yew::prelude::*;
 
 static IN_STORY: Text = Text::new("In the story", "讲解中");
-static IN_REPLAY: Text = Text::new("In this replay", "这一遍");
+static IN_REPLAY: Text = Text::new("In this replay", "重放中");
 
 /// In a story, the timeline starts at the previous card, or at an earlier one that is at most this many steps back.
 const CARD_STEPS_MAX: u32 = 60;

@@ -121,7 +121,7 @@ impl Component for Grading {
             Msg::Failed(round) if round == self.round.get() => {
                 let words = ctx.props().lang.pick(
                     "A lesson could not be loaded, so nothing was graded. Reload the page, and try again.",
-                    "未能加载所需的课程，因此没有评分。请刷新页面后重试。",
+                    "未能加载所需的课，因此没有评分。请刷新页面后重试。",
                 );
                 self.notes.insert(0, (true, words.to_owned()));
                 self.counts = None;

@@ -41,7 +41,7 @@ impl FittingCourse {
                 <p>{ say!(
                     lang,
                     "Hand-ins that earn nothing here, but fit your course “{name}”: {hand_ins}.",
-                    "有 {hand_ins} 份提交在这里不得分，但符合你的课程安排“{name}”。"
+                    "有 {hand_ins} 份提交在这里不得分，但符合你的课程“{name}”。"
                 ) }</p>
                 <button type="button" class="btn" onclick={on_course.reform(move |_| query.clone())}>
                     { say!(lang, "Grade with “{name}”", "用“{name}”批改") }

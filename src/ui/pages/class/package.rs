@@ -58,7 +58,7 @@ pub fn SavePackage(props: &Props) -> Html {
                 if *is_busy { { lang.pick("Packing…", "正在打包……") } } else { { lang.pick("Download for an LMS (SCORM)", "下载学习平台用的课件包（SCORM）") } }
             </button>
             if !is_empty && !has_tasks {
-                <p class="quiet">{ lang.pick("This course sets no task, so its package reports no score.", "这个课程安排没有布置任务，所以课件包不上报成绩。") }</p>
+                <p class="quiet">{ lang.pick("This course sets no task, so its package reports no score.", "这门课程没有布置任务，所以课件包不上报成绩。") }</p>
             } else if has_tasks {
                 <p class="quiet" data-role="package-settings">{ lang.pick(
                     "A package reports a score from 0 to 100. In Moodle, leave “Maximum grade” at 100, “Grading method” at “Highest grade” and “Force new attempt” at “No”, and set the weight in the gradebook. Do not lower the maximum: Moodle would then give full marks for only a part of the work.",

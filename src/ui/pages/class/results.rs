@@ -108,7 +108,7 @@ fn view(props: &Props, shown: &Rc<Shown>, fitting: Option<&FittingCourse>, choic
             if props.syllabus.is_empty() {
                 <p class="notice" data-role="no-course">{ lang.pick(
                     "No course is chosen, so seeds were not checked: a run that was copied from a classmate earns its point. Choose your course above, or paste its link.",
-                    "未选择课程安排，因此没有核对种子：从同学那里抄来的运行也会得分。请在上方选择课程安排，或粘贴它的链接。",
+                    "未选择课程，因此没有核对种子：从同学那里抄来的运行也会得分。请在上方选择课程，或粘贴它的链接。",
                 ) }</p>
             }
             { fitting.map(|course| course.view(&props.on_course, lang)) }

@@ -27,7 +27,7 @@ fn added(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
     if syllabus.briefs.iter().any(|it| it.task == brief.task && *it != brief && it.wording != Wording::default()) {
         return Err(Text::new(
             "The course has a brief with the same budget, incidents and targets, but other words. To replace it, untick it first.",
-            "课程安排中已有一份预算、事故和目标都相同而文字不同的委托。如要替换，请先取消勾选它。",
+            "课程中已有一份预算、事故和目标都相同而文字不同的委托。如要替换，请先取消勾选它。",
         ));
     }
     syllabus.clone().with_brief(brief).ok_or_else(|| TOO_LONG.clone())

@@ -160,10 +160,10 @@ fn copying(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
         <fieldset data-role="copying">
             <legend>{ lang.pick("Against copying", "防止抄袭") }</legend>
             { check("own", syllabus.key.is_some(), own, |it| it.key = it.key.is_none().then(new_key)) }
-            { check("hide", syllabus.hides_solutions, lang.pick("Hide the solutions in this course.", "在本课程安排中隐藏解答。"), |it| it.hides_solutions ^= true) }
+            { check("hide", syllabus.hides_solutions, lang.pick("Hide the solutions in this course.", "在本课程中隐藏解答。"), |it| it.hides_solutions ^= true) }
             <p class="quiet">{ lang.pick(
                 "This site keeps no secret. A student can still look up a solution outside the course and repeat its moves, or ask a friend to use their ID. So keep the stakes low, and ask a few students to explain their own run.",
-                "本网站无法保密。学生仍然可以在课程安排之外查看解答并照着操作，或请别人用自己的学号代做。因此，这项作业的分值不宜过高，并建议抽几名学生讲解自己的运行。",
+                "本网站无法保密。学生仍然可以在课程之外查看解答并照着操作，或请别人用自己的学号代做。因此，这项作业的分值不宜过高，并建议抽几名学生讲解自己的运行。",
             ) }</p>
         </fieldset>
     }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 pub static TOO_LONG: Text = Text::new(
     "The course’s link would be too long: it has at most 8,000 characters. Shorten your own texts, or make a second course.",
-    "课程安排的链接会超过 8,000 个字符的上限。请缩短你自己写的文字，或另建一个课程安排。",
+    "课程的链接会超过 8,000 个字符的上限。请缩短你自己写的文字，或另建一门课程。",
 );
 
 /// A teacher's own words can leave too little room for lessons or a title that are added after them.

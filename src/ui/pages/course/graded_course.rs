@@ -124,12 +124,12 @@ fn chooser(course: &EditedCourse, open: &Callback<String>, lang: Lang) -> Html {
         true => say!(
             lang,
             "Without a course, every task that is handed in counts, and seeds are not checked.",
-            "不指定课程安排时，提交的每个任务都计分，也不核对种子。"
+            "不指定课程时，提交的每个任务都计分，也不核对种子。"
         ),
         false => say!(
             lang,
             "The marks are for the course “{title}”. Its tasks: {count}.",
-            "成绩按课程安排“{title}”计算，共 {count} 个任务。"
+            "成绩按课程“{title}”计算，共 {count} 个任务。"
         ),
     };
     html! {
@@ -137,7 +137,7 @@ fn chooser(course: &EditedCourse, open: &Callback<String>, lang: Lang) -> Html {
             <div class="teach__graded">
                 if !courses.is_empty() { <SavedCourseSelect {courses} chosen={syllabus.query()} {open} {lang} /> }
                 <label class="field">
-                    <span>{ lang.pick("To grade a course that you made earlier, paste its link", "要批改以前制作的课程安排，请粘贴它的链接") }</span>
+                    <span>{ lang.pick("To grade a course that you made earlier, paste its link", "要批改以前制作的课程，请粘贴它的链接") }</span>
                     <input autocomplete="off" spellcheck="false" oninput={pasted} aria-describedby="help-earlier" data-role="earlier" />
                 </label>
             </div>

@@ -236,11 +236,11 @@ fn links(level: Level, draft: &BriefDraft, lang: Lang) -> Html {
     let note = match documents().is_full(List::Briefs) {
         false => lang.pick(
             "When you try it, set it or copy its link, it is saved under “For teachers”, in “My courses”.",
-            "试玩、布置或复制链接时，它会保存到“教师专区”的“我的课程安排”中。",
+            "试玩、布置或复制链接时，它会保存到“教师专区”的“我的课程”中。",
         ),
         true => lang.pick(
             "“My courses” has no room for another brief, so keep this link yourself.",
-            "“我的课程安排”已放不下更多委托，请自行保存这个链接。",
+            "“我的课程”已放不下更多委托，请自行保存这个链接。",
         ),
     };
     let text = classroom_url::for_others(&(site_url::site() + &hash));
@@ -251,7 +251,7 @@ fn links(level: Level, draft: &BriefDraft, lang: Lang) -> Html {
             { classroom_url::note(Strings::of(lang), &text) }
             <div class="fields__end">
                 <a class="btn btn--primary" data-role="try" href={hash}>{ lang.pick("Try it", "试玩") }</a>
-                <a class="btn" data-role="set" href={course.map(|it| format!("#/teach?{}", it.query()))}>{ lang.pick("Set it in a new course", "布置到新的课程安排") }</a>
+                <a class="btn" data-role="set" href={course.map(|it| format!("#/teach?{}", it.query()))}>{ lang.pick("Set it in a new course", "布置到新的课程") }</a>
             </div>
             <CopyField label={lang.pick("The link of this brief", "这份委托的链接")} {text} rows=2 />
             <p class="quiet">{ note }</p>

@@ -254,7 +254,7 @@ fn buttons(view: &View) -> Html {
     html! {
         <div class="watching__buttons">
             <button type="button" class="btn" data-role="watch-again" onclick={view.send(Command::ReplaySharedRun)}>
-                { icon(Sign::Restart) }{ view.lang.pick("Watch again", "再看一遍") }
+                { icon(Sign::Restart) }{ view.lang.pick("Watch again", "重放") }
             </button>
             <button type="button" class="btn" data-role="to-verdict" onclick={view.send(Command::SeekTime(Micros::END))}>
                 { icon(Sign::Next) }{ view.lang.pick("To the verdict", "跳到结局") }

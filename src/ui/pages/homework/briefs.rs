@@ -40,7 +40,7 @@ pub fn description(brief: &SetBrief, lang: Lang) -> Html {
     let level = match Level::of_task(&brief.task) {
         Ok(level) => level,
         Err(why) => {
-            return html! { <p class="notice notice--bad">{ say!(lang, "In the course’s address, {}.", "课程安排的地址有误：{}。", why.get(lang)) }</p> };
+            return html! { <p class="notice notice--bad">{ say!(lang, "In the course’s address, {}.", "课程的地址有误：{}。", why.get(lang)) }</p> };
         }
     };
     let story =

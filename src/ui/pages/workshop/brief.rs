@@ -126,7 +126,7 @@ fn staged_hints(props: &Props, shown: &UseStateHandle<usize>) -> Html {
                     { lang.pick("Show a hint", "显示一条提示") }{ format!(" ({} / {})", count.min(hints.len()), hints.len()) }
                 </button>
                 if let Some(lesson) = lesson {
-                    <a href={LessonRoute::start(lesson.id).hash()}>{ lang.pick("Lesson: ", "对应课程：") }{ lesson.title.get(lang) }</a>
+                    <a href={LessonRoute::start(lesson.id).hash()}>{ lang.pick("Lesson: ", "对应的课：") }{ lesson.title.get(lang) }</a>
                 }
             </p>
         </>

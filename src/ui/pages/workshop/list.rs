@@ -16,7 +16,7 @@ static PICTURES: Pictures = pictures! {
 pub fn list(lang: Lang, route: &LessonRoute, problem: Option<String>) -> Html {
     let row = |listed: &'static Listed| {
         let lesson = lessons::abouts().iter().find(|about| about.id == listed.lesson);
-        let lesson = lesson.map(|it| [lang.pick("Lesson: ", "对应课程："), it.title.get(lang)].concat());
+        let lesson = lesson.map(|it| [lang.pick("Lesson: ", "对应的课："), it.title.get(lang)].concat());
         let tile = Tile {
             picture: find_picture(PICTURES, listed.id),
             title: listed.title.get(lang),

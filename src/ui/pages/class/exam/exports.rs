@@ -61,14 +61,14 @@ fn saved_note(query: &str, lang: Lang) -> Option<Html> {
     let (class, text) = match SavedLinks::exams(documents()).all().find(|link| link.query == query) {
         _ if documents().has_unsaved(List::Exams) => ("notice notice--bad", CourseStrings::of(lang).refused.to_owned()),
         Some(link) if link.is_draft => {
-            ("quiet", say!(lang, "Kept in My courses, as a draft.", "已作为草稿保存在“我的课程安排”中。"))
+            ("quiet", say!(lang, "Kept in My courses, as a draft.", "已作为草稿保存在“我的课程”中。"))
         }
         Some(_) => (
             "quiet",
             say!(
                 lang,
                 "Kept in My courses, with its key. A change begins a new draft.",
-                "已连同参考答案保存在“我的课程安排”中。再做修改会另建一份草稿。"
+                "已连同参考答案保存在“我的课程”中。再做修改会另建一份草稿。"
             ),
         ),
         None if documents().is_full(List::Exams) => ("notice notice--bad", full(lang)),
