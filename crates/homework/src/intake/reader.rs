@@ -199,7 +199,7 @@ impl Intake<'_> {
             let why = say!(
                 self.lang,
                 "it has scores, but no runs; for a package in Moodle, download the Interactions report with the responses",
-                "其中只有分数，没有运行；如果是 Moodle 中的课程包，请下载含作答内容的“交互报告”"
+                "其中只有分数，没有运行；如果是 Moodle 中的课件包，请下载含作答内容的“交互报告”"
             );
             return self.skip(place, &why, Lapse::Unread);
         }

@@ -52,7 +52,7 @@ impl Marks {
             return Some(say!(
                 lang,
                 "Students without a point who handed in tasks that this course does not set: {count}. The tasks are {tasks}. If that work belongs to another course, grade it with that one.",
-                "有 {count} 名学生没有得分，但提交了这份课程安排没有布置的任务：{tasks}。如果这些作业属于另一份课程安排，请用那一份批改。"
+                "有 {count} 名学生没有得分，但提交了这门课程没有布置的任务：{tasks}。如果这些作业属于另一门课程，请用那门课程批改。"
             ));
         }
         let has_other_seeds = self.findings.iter().any(|finding| finding.misfit == Some(Misfit::Seed));
@@ -60,7 +60,7 @@ impl Marks {
             say!(
                 lang,
                 "Nobody has a point, and runs have other seeds than this course gives. If your students got another course, or another version of this one, grade with that.",
-                "没有人得分，而且有些运行的种子不是这份课程安排给出的。如果学生拿到的是另一份课程安排或另一个版本，请用那一份批改。"
+                "没有人得分，而且有些运行的种子不是这门课程给出的。如果学生拿到的是另一门课程或另一个版本，请用学生拿到的那个批改。"
             )
         })
     }

@@ -70,7 +70,7 @@ impl Scale {
             true => say!(
                 lang,
                 "Tasks: {count}, since the package has none in Python.",
-                "共 {count} 个任务（课程包不含 Python 编程作业）。"
+                "共 {count} 个任务（课件包不含 Python 编程作业）。"
             ),
             false => say!(lang, "Tasks: {count}.", "共 {count} 个任务。"),
         };

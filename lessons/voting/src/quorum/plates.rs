@@ -64,7 +64,7 @@ impl Staged for Quorum {
         facts.tint(Tint::cycle(own.version)).timer(timer(Timer::Doubt)).role(match (own.intention, votes) {
             (Some(held), _) => say!(lang, "locked by {}", "被 {} 锁定", self.name(held.client)),
             (None, _) if is_old => say!(lang, "outdated", "已过时"),
-            (None, _) if is_just_read(self, world, id) => say!(lang, "read quorum", "读仲裁集合"),
+            (None, _) if is_just_read(self, world, id) => say!(lang, "read quorum", "读法定人数"),
             (None, 1) => say!(lang, "1 vote", "1 票"),
             (None, votes) => say!(lang, "{votes} votes", "{votes} 票"),
         });
@@ -151,8 +151,8 @@ fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: La
         _ if client.learned.from.is_empty() => vec![Fact::words("wish", "", lang.pick("idle", "空闲"))],
         _ if has_read_own_update(client) => vec![
             found,
-            members("readers", lang.pick("read quorum", "读仲裁集合"), &client.learned),
-            members("writers", lang.pick("write quorum", "写仲裁集合"), &client.passed),
+            members("readers", lang.pick("read quorum", "读法定人数"), &client.learned),
+            members("writers", lang.pick("write quorum", "写法定人数"), &client.passed),
         ],
         _ => vec![enough(answered, &client.learned), found],
     }

@@ -94,8 +94,8 @@ impl Drawn for Quorum {
         // The intersection is described but not drawn: it is where the two overlap.
         #[rustfmt::skip]
         let sets = [
-            (!read.is_empty(), read, READ, say!(lang, "read quorum: {of_read}", "读仲裁集合：{of_read}")),
-            (!write.is_empty(), write, WRITE, say!(lang, "write quorum: {of_write}", "写仲裁集合：{of_write}")),
+            (!read.is_empty(), read, READ, say!(lang, "read quorum: {of_read}", "读法定人数：{of_read}")),
+            (!write.is_empty(), write, WRITE, say!(lang, "write quorum: {of_write}", "写法定人数：{of_write}")),
             (meet || left < all, Vec::new(), Tint::NEUTRAL, remark),
         ];
         let shown = sets.into_iter().filter(|(is_shown, ..)| *is_shown);

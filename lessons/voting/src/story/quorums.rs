@@ -17,7 +17,7 @@ use kit::{Question, add_once, ask, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "quorums",
-    track!("Quorum: make sets of votes overlap", "法定人数：让仲裁集合相交", ["mode" = "quorum", "story" = "usual"]),
+    track!("Quorum: make sets of votes overlap", "法定人数：让两组选票相交", ["mode" = "quorum", "story" = "usual"]),
     CARDS,
     questions,
 )

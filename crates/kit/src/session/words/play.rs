@@ -86,7 +86,7 @@ impl PlayError {
                 "line {line}: step {step} of this run is not at that time; leave out `@{step}`, or \
                  play it with the lesson, parameters and seed that it was made with",
                 "第 {line} 行：这次运行的第 {step} 步不在那个时间；请去掉 `@{step}`，或使用生成\
-                 这个脚本时的课程、参数和种子"
+                 这个脚本时的那一课及其参数和种子"
             ),
         }
     }
